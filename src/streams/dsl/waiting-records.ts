@@ -1,6 +1,6 @@
 import { readInt64, writeInt64 } from '../records/byte-formats.ts';
 import type { Serde } from '../records/serde.ts';
-import { MemoryKeyValueStore } from '../state/memory-key-value-store.ts';
+import { LocalKeyValueStore } from '../state/local-key-value-store.ts';
 import type { StateStore, StateStoreContext, StoreBuilder } from '../state/state-store.ts';
 import { SettableStoreBuilder } from '../state/store-builder.ts';
 
@@ -29,7 +29,7 @@ export function waitingStoreBuilder(name: string, serdes: WaitingSerdes): StoreB
   return new SettableStoreBuilder<StateStore>(
     name,
     (settings) =>
-      new MemoryKeyValueStore<WaitingKey, readonly unknown[]>({
+      new LocalKeyValueStore<WaitingKey, readonly unknown[]>({
         ...settings,
         isTimestamped: false,
         serdes: {

@@ -1,6 +1,6 @@
 import type { Serde } from '../records/serde.ts';
 import type { KeyValueStore, ValueAndTimestamp } from './key-value-store.ts';
-import { MemoryKeyValueStore } from './memory-key-value-store.ts';
+import { LocalKeyValueStore } from './local-key-value-store.ts';
 import type { StateStore, StateStoreContext, StoreBuilder, StorePlace } from './state-store.ts';
 import { serdeChoice } from './store-serdes.ts';
 import { timestampedValueSerde } from './timestamped-value-serde.ts';
@@ -75,7 +75,7 @@ export function keyValueStoreBuilder<K, V>(
   const serdes = serdeChoice(keySerde, valueSerde);
   return new SettableStoreBuilder<KeyValueStore<K, V>>(
     name,
-    (settings) => new MemoryKeyValueStore({ ...settings, serdes, place, isTimestamped: false }),
+    (settings) => new LocalKeyValueStore({ ...settings, serdes, place, isTimestamped: false }),
   );
 }
 
@@ -92,6 +92,6 @@ export function timestampedKeyValueStoreBuilder<K, V>(
   };
   return new SettableStoreBuilder<KeyValueStore<K, ValueAndTimestamp<V>>>(
     name,
-    (settings) => new MemoryKeyValueStore({ ...settings, serdes, place, isTimestamped: true }),
+    (settings) => new LocalKeyValueStore({ ...settings, serdes, place, isTimestamped: true }),
   );
 }

@@ -1,7 +1,7 @@
 import type { Serde } from '../records/serde.ts';
 import type { ValueAndTimestamp } from './key-value-store.ts';
-import { MemorySessionStore } from './memory-session-store.ts';
-import { MemoryWindowStore } from './memory-window-store.ts';
+import { LocalSessionStore } from './local-session-store.ts';
+import { LocalWindowStore } from './local-window-store.ts';
 import type { StateStoreContext, StoreBuilder } from './state-store.ts';
 import { SettableStoreBuilder } from './store-builder.ts';
 import { serdeChoice } from './store-serdes.ts';
@@ -29,7 +29,7 @@ export function windowStoreBuilder<K, V>(
   const own = { serdes, windowSizeMs, retentionMs, retainsDuplicates, isTimestamped: false };
   return new SettableStoreBuilder<WindowStore<K, V>>(
     name,
-    (settings) => new MemoryWindowStore({ ...settings, ...own }),
+    (settings) => new LocalWindowStore({ ...settings, ...own }),
     retentionMs,
   );
 }
@@ -47,7 +47,7 @@ export function timestampedWindowStoreBuilder<K, V>(
   const own = { serdes, ...times, retainsDuplicates, isTimestamped: true };
   return new SettableStoreBuilder<WindowStore<K, ValueAndTimestamp<V>>>(
     name,
-    (settings) => new MemoryWindowStore({ ...settings, ...own }),
+    (settings) => new LocalWindowStore({ ...settings, ...own }),
     times.retentionMs,
   );
 }
@@ -60,7 +60,7 @@ export function sessionStoreBuilder<K, V>(
   const own = { serdes: serdeChoice(keySerde, valueSerde), retentionMs, isTimestamped: false };
   return new SettableStoreBuilder<SessionStore<K, V>>(
     name,
-    (settings) => new MemorySessionStore({ ...settings, ...own }),
+    (settings) => new LocalSessionStore({ ...settings, ...own }),
     retentionMs,
   );
 }

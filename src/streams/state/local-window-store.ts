@@ -27,7 +27,7 @@ const suffixLength = 12;
 const noSequence = '\0\0\0\0';
 
 /** A window store in memory. */
-export class MemoryWindowStore<K, V> implements WindowStore<K, V>, FlushingStore<Windowed<K>, V> {
+export class LocalWindowStore<K, V> implements WindowStore<K, V>, FlushingStore<Windowed<K>, V> {
   readonly #options: WindowStoreOptions<K, V>;
   readonly #memory = new SuffixedBytes(suffixLength);
   readonly #bytes: LoggedBytes;

@@ -16,7 +16,7 @@ export interface KeyValueStoreOptions<K, V> extends LoggedBytesOptions {
 }
 
 /** A key-value store, in memory or on disk. */
-export class MemoryKeyValueStore<K, V> implements KeyValueStore<K, V>, FlushingStore<K, V> {
+export class LocalKeyValueStore<K, V> implements KeyValueStore<K, V>, FlushingStore<K, V> {
   readonly #options: KeyValueStoreOptions<K, V>;
   #memory: KeyValueBytes = new MemoryBytes();
   #bytes: LoggedBytes;

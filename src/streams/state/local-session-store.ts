@@ -18,7 +18,7 @@ export interface SessionStoreOptions<K, V> extends LoggedBytesOptions {
 const suffixLength = 16;
 
 /** A session store in memory. */
-export class MemorySessionStore<K, V> implements SessionStore<K, V>, FlushingStore<Windowed<K>, V> {
+export class LocalSessionStore<K, V> implements SessionStore<K, V>, FlushingStore<Windowed<K>, V> {
   readonly #options: SessionStoreOptions<K, V>;
   readonly #memory = new SuffixedBytes(suffixLength);
   readonly #bytes: LoggedBytes;
