@@ -2,6 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { randomBelow } from '../base/random.ts';
+import { SeededRandom } from '../host/virtual/seeded-random.ts';
+import { timeToBinary } from '../streams/state/binary-key.ts';
+import { DiskWindows } from '../streams/state/disk-windows.ts';
+import { MemoryWindows } from '../streams/state/memory-windows.ts';
 import { TaskDisk } from '../streams/tasks/task-disk.ts';
 import { sqliteStateFolder } from './sqlite-state.ts';
 
@@ -53,4 +58,33 @@ describe('a store on disk', () => {
     expect(disk.position('counts')).toBeUndefined();
     disk.close();
   });
+});
+
+test('windows on disk answer as windows in memory do, also over saves and restarts', () => {
+  const random = new SeededRandom(1);
+  const below = (bound: number) => randomBelow(random, bound);
+  // Some bases start with another base, followed by bytes that look like a time.
+  const bases = ['', 'a', 'a\0', `a${timeToBinary(3)}`, '\xff'];
+  const memory = new MemoryWindows(9);
+  let disk = openDisk();
+  let windows = new DiskWindows(disk.openStore('windows'), 9);
+  for (let step = 1; step <= 1000; step++) {
+    const base = bases[below(bases.length)] ?? '';
+    const key = base + timeToBinary(below(20)) + String.fromCharCode(255 * below(2));
+    const bytes = below(4) === 0 ? null : value(`${step}`);
+    const [fromMs, toMs] = [below(22) - 2, below(22) - 2];
+    const answers = [memory, windows].map((store) => {
+      store.put(key, bytes);
+      if (step % 70 === 0) store.expire(fromMs);
+      const ranges = [store.between(base, fromMs, toMs), store.allBetween(fromMs, toMs)];
+      return [store.get(key), store.keyAt(base, toMs), ...ranges];
+    });
+    expect(answers[1]).toEqual(answers[0]);
+    if (step % 150 !== 0) continue;
+    disk.save(() => step, true);
+    disk.close();
+    disk = openDisk();
+    windows = new DiskWindows(disk.openStore('windows'), 9);
+  }
+  disk.close();
 });

@@ -108,7 +108,7 @@ export class SessionWindowedStream<K, V> implements SessionWindowedKStream<K, V>
       makeProcessor: () => new SessionAggregateProcessor(this.#windows, aggregation),
       makeStore: () =>
         applyStoreSettings(
-          sessionStoreBuilder(storeName, retentionMs, materialization),
+          sessionStoreBuilder(storeName, { retentionMs, place: settings.place }, materialization),
           isFinal ? { ...settings, isCached: false } : settings,
         ),
       keySerde:

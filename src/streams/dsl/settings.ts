@@ -1,7 +1,7 @@
 import { TopologyException } from '../records/exceptions.ts';
 import type { Serde } from '../records/serde.ts';
 import type { StorePlace } from '../state/state-store.ts';
-import type { KeyValueBytesStoreSupplier } from '../state/stores.ts';
+import type { StoreSupplier } from '../state/stores.ts';
 import type { OffsetReset } from '../topology/node-definitions.ts';
 import type { StreamPartitioner, TimestampExtractor } from '../topology/processor.ts';
 
@@ -186,9 +186,13 @@ export class Materialized<K, V> {
   }
 
   /** Names the store. A named store can be queried. */
-  static as<K, V>(store: string | KeyValueBytesStoreSupplier): Materialized<K, V> {
+  static as<K, V>(store: string | StoreSupplier): Materialized<K, V> {
     if (typeof store === 'string') return new Materialized({ storeName: checkName(store) });
-    return new Materialized({ storeName: checkName(store.name()), place: store.place() });
+    const own = new Materialized<K, V>({
+      storeName: checkName(store.name()),
+      place: store.place(),
+    });
+    return 'retentionPeriod' in store ? own.withRetention(store.retentionPeriod()) : own;
   }
 
   static with<K, V>(keySerde: Serde<K>, valueSerde: Serde<V>): Materialized<K, V> {

@@ -99,7 +99,7 @@ export class TimeWindowedStream<K, V> implements TimeWindowedKStream<K, V> {
     const neededMs = windows instanceof SlidingWindows ? 2 * windowSizeMs : windowSizeMs;
     const retentionMs = settings.retentionMs ?? neededMs + windows.graceMs;
     const returnsExpired = isFinal && !(windows instanceof SlidingWindows);
-    const windowSettings = { windowSizeMs, retentionMs, returnsExpired };
+    const windowSettings = { windowSizeMs, retentionMs, returnsExpired, place: settings.place };
     return this.#aggregator.add({
       name,
       materialization,

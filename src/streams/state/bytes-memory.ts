@@ -14,3 +14,24 @@ export interface KeyValueBytes extends BytesMemory {
   /** Returns the sorted keys from `from` to `to`, both inclusive. Null means no limit. */
   keys(from: BinaryKey | null, to: BinaryKey | null): readonly BinaryKey[];
 }
+
+export interface WindowedEntry {
+  readonly base: BinaryKey;
+  readonly suffix: BinaryKey;
+  readonly value: Uint8Array;
+}
+
+/**
+ * The serialized entries of a window or session store. A key consists of the record's key (the
+ * base) and a suffix of fixed length. The suffix starts with the entry's time.
+ */
+export interface WindowedBytes extends BytesMemory {
+  /** Returns the whole key of the first entry with this time, or undefined if there is none. */
+  keyAt(base: BinaryKey, timeMs: number): BinaryKey | undefined;
+  /** Returns the entries of one base from one time to another, both inclusive, sorted by suffix. */
+  between(base: BinaryKey, fromMs: number, toMs: number): readonly WindowedEntry[];
+  /** Returns the entries of all bases within these times, sorted by suffix and then by base. */
+  allBetween(fromMs: number, toMs: number): readonly WindowedEntry[];
+  /** Deletes entries with earlier times. */
+  expire(beforeMs: number): void;
+}

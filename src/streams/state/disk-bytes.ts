@@ -1,5 +1,6 @@
 import { type BinaryKey, toBinaryKey, toBytes } from './binary-key.ts';
 import type { KeyValueBytes } from './bytes-memory.ts';
+import { SortedMap } from './sorted-map.ts';
 import type { StateDatabase, StoreUpdate } from './state-database.ts';
 
 /**
@@ -9,7 +10,7 @@ import type { StateDatabase, StoreUpdate } from './state-database.ts';
 export class DiskBytes implements KeyValueBytes {
   readonly #database: StateDatabase;
   readonly #store: string;
-  #changes = new Map<BinaryKey, Uint8Array | null>();
+  #changes = new SortedMap<Uint8Array | null>();
 
   constructor(database: StateDatabase, store: string) {
     this.#database = database;
@@ -38,9 +39,8 @@ export class DiskBytes implements KeyValueBytes {
     const limits = [from, to].map((key) => (key === null ? null : toBytes(key)));
     const [first = null, last = null] = limits;
     const keys = new Set(this.#database.keys(this.#store, first, last).map(toBinaryKey));
-    for (const [key, value] of this.#changes) {
-      if ((from !== null && key < from) || (to !== null && to < key)) continue;
-      if (value === null) keys.delete(key);
+    for (const key of this.#changes.keys(from, to)) {
+      if (this.#changes.get(key) === null) keys.delete(key);
       else keys.add(key);
     }
     return [...keys].sort();
@@ -48,13 +48,15 @@ export class DiskBytes implements KeyValueBytes {
 
   /** Returns the changes since the last call. The caller writes them to the database. */
   takeUpdate(position: number | undefined): StoreUpdate {
-    const entries = [...this.#changes].map(([key, value]) => [toBytes(key), value] as const);
-    this.#changes = new Map();
+    const entries = this.#changes
+      .keys(null, null)
+      .map((key) => [toBytes(key), this.get(key)] as const);
+    this.#changes = new SortedMap();
     return { store: this.#store, entries, position };
   }
 
   /** Forgets changes that are not on disk yet. */
   clear(): void {
-    this.#changes = new Map();
+    this.#changes = new SortedMap();
   }
 }

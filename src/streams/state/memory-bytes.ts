@@ -1,10 +1,10 @@
 import type { BinaryKey } from './binary-key.ts';
 import type { KeyValueBytes } from './bytes-memory.ts';
+import { SortedMap } from './sorted-map.ts';
 
-/** Entries in memory. Keys are sorted when a range is requested. */
+/** Serialized entries in memory. */
 export class MemoryBytes implements KeyValueBytes {
-  readonly #values = new Map<BinaryKey, Uint8Array>();
-  #sortedKeys: readonly BinaryKey[] | undefined;
+  #values = new SortedMap<Uint8Array>();
 
   get size(): number {
     return this.#values.size;
@@ -15,37 +15,15 @@ export class MemoryBytes implements KeyValueBytes {
   }
 
   put(key: BinaryKey, value: Uint8Array | null): void {
-    if (value === null) {
-      if (this.#values.delete(key)) this.#sortedKeys = undefined;
-      return;
-    }
-    const sizeBefore = this.#values.size;
-    this.#values.set(key, value);
-    if (this.#values.size !== sizeBefore) this.#sortedKeys = undefined;
+    if (value === null) this.#values.delete(key);
+    else this.#values.set(key, value);
   }
 
   keys(from: BinaryKey | null, to: BinaryKey | null): readonly BinaryKey[] {
-    this.#sortedKeys ??= [...this.#values.keys()].sort();
-    const keys = this.#sortedKeys;
-    const start = from === null ? 0 : firstAtLeast(keys, from);
-    let end = to === null ? keys.length : firstAtLeast(keys, to);
-    if (to !== null && keys[end] === to) end += 1;
-    return keys.slice(start, end);
+    return this.#values.keys(from, to);
   }
 
   clear(): void {
-    this.#values.clear();
-    this.#sortedKeys = undefined;
+    this.#values = new SortedMap();
   }
-}
-
-function firstAtLeast(keys: readonly BinaryKey[], wanted: BinaryKey): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((keys[middle] ?? '') < wanted) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,5 +1,3 @@
-import type { SuffixedBytes } from './suffixed-bytes.ts';
-
 /** Java drops old entries in segments of at least one minute. */
 const leastSegmentMs = 60_000;
 
@@ -8,13 +6,13 @@ const leastSegmentMs = 60_000;
  * entries are deleted from time to time.
  */
 export class Retention {
-  readonly #memory: SuffixedBytes;
+  readonly #expire: (beforeMs: number) => void;
   readonly #retentionMs: number;
   #latestMs = 0;
   #deletedAtMs = 0;
 
-  constructor(memory: SuffixedBytes, retentionMs: number) {
-    this.#memory = memory;
+  constructor(retentionMs: number, expire: (beforeMs: number) => void) {
+    this.#expire = expire;
     this.#retentionMs = retentionMs;
   }
 
@@ -30,6 +28,6 @@ export class Retention {
     const segmentMs = Math.max(leastSegmentMs, this.#retentionMs / 2);
     if (timeMs < this.#deletedAtMs + segmentMs) return;
     this.#deletedAtMs = timeMs;
-    this.#memory.expire(timeMs - this.#retentionMs - segmentMs);
+    this.#expire(timeMs - this.#retentionMs - segmentMs);
   }
 }

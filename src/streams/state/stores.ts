@@ -20,6 +20,7 @@ export interface KeyValueBytesStoreSupplier {
 /** Provides the name and the times of a window store, in milliseconds. `Stores` creates it. */
 export interface WindowBytesStoreSupplier {
   name(): string;
+  place(): StorePlace;
   retentionPeriod(): number;
   windowSize(): number;
   retainDuplicates(): boolean;
@@ -28,32 +29,38 @@ export interface WindowBytesStoreSupplier {
 /** Provides the name and the retention of a session store, in milliseconds. `Stores` creates it. */
 export interface SessionBytesStoreSupplier {
   name(): string;
+  place(): StorePlace;
   retentionPeriod(): number;
 }
 
+export type StoreSupplier =
+  | KeyValueBytesStoreSupplier
+  | WindowBytesStoreSupplier
+  | SessionBytesStoreSupplier;
+
 /** Creates builders for the stores of custom processors (org.apache.kafka.streams.state.Stores). */
 export const Stores = {
-  inMemoryKeyValueStore: (name: string): KeyValueBytesStoreSupplier => ({
-    name: () => name,
-    place: () => 'memory',
-  }),
+  inMemoryKeyValueStore: keyValueStore,
   /** Kept on disk if the application has a `state.dir`. */
-  persistentKeyValueStore: (name: string): KeyValueBytesStoreSupplier => ({
-    name: () => name,
-    place: () => 'disk',
-  }),
+  persistentKeyValueStore: onDisk(keyValueStore),
+  persistentTimestampedKeyValueStore: onDisk(keyValueStore),
   /** Missing. Throws UnsupportedOperationException. */
   persistentVersionedKeyValueStore: (name: string): never => {
     throw new UnsupportedOperationException(
       `Store ${name}: versioned stores are missing in brokerlab/streams. A window store can keep values by time.`,
     );
   },
+  /**
+   * `retentionMs` says how long windows are kept after stream time has passed their start. Throws
+   * IllegalArgumentException if that is shorter than a window.
+   */
   inMemoryWindowStore: windowStore,
-  /** Simplified: kept in memory and restored from the changelog. Java uses RocksDB. */
-  persistentWindowStore: windowStore,
+  /** As `inMemoryWindowStore`, but kept on disk if the application has a `state.dir`. */
+  persistentWindowStore: onDisk(windowStore),
+  persistentTimestampedWindowStore: onDisk(windowStore),
   inMemorySessionStore: sessionStore,
-  /** Simplified as `persistentWindowStore`. */
-  persistentSessionStore: sessionStore,
+  /** Kept on disk if the application has a `state.dir`. */
+  persistentSessionStore: onDisk(sessionStore),
   keyValueStoreBuilder: <K, V>(
     supplier: KeyValueBytesStoreSupplier,
     keySerde: Serde<K>,
@@ -83,13 +90,21 @@ export const Stores = {
     keySerde: Serde<K>,
     valueSerde: Serde<V>,
   ): StoreBuilder<SessionStore<K, V>> =>
-    sessionStoreBuilder(supplier.name(), supplier.retentionPeriod(), { keySerde, valueSerde }),
+    sessionStoreBuilder(
+      supplier.name(),
+      { retentionMs: supplier.retentionPeriod(), place: supplier.place() },
+      { keySerde, valueSerde },
+    ),
 };
 
-/**
- * `retentionMs` says how long windows are kept after stream time has passed their start. Throws
- * IllegalArgumentException if that is shorter than a window.
- */
+function onDisk<A extends unknown[], S>(supplierOf: (...args: A) => S): (...args: A) => S {
+  return (...args) => ({ ...supplierOf(...args), place: () => 'disk' });
+}
+
+function keyValueStore(name: string): KeyValueBytesStoreSupplier {
+  return { name: () => name, place: () => 'memory' };
+}
+
 function windowStore(
   name: string,
   retentionMs: number,
@@ -106,6 +121,7 @@ function windowStore(
   }
   return {
     name: () => name,
+    place: () => 'memory',
     retentionPeriod: () => retentionMs,
     windowSize: () => windowSizeMs,
     retainDuplicates: () => retainDuplicates,
@@ -114,11 +130,12 @@ function windowStore(
 
 function sessionStore(name: string, retentionMs: number): SessionBytesStoreSupplier {
   if (retentionMs < 0) throw new IllegalArgumentException('retentionPeriod cannot be negative');
-  return { name: () => name, retentionPeriod: () => retentionMs };
+  return { name: () => name, place: () => 'memory', retentionPeriod: () => retentionMs };
 }
 
 function settingsOf(supplier: WindowBytesStoreSupplier): WindowSettings {
   return {
+    place: supplier.place(),
     windowSizeMs: supplier.windowSize(),
     retentionMs: supplier.retentionPeriod(),
     retainsDuplicates: supplier.retainDuplicates(),

@@ -2,15 +2,20 @@ import type { Serde } from '../records/serde.ts';
 import type { ValueAndTimestamp } from './key-value-store.ts';
 import { LocalSessionStore } from './local-session-store.ts';
 import { LocalWindowStore } from './local-window-store.ts';
-import type { StateStoreContext, StoreBuilder } from './state-store.ts';
+import type { StateStoreContext, StoreBuilder, StorePlace } from './state-store.ts';
 import { SettableStoreBuilder } from './store-builder.ts';
 import { serdeChoice } from './store-serdes.ts';
 import { timestampedValueSerde } from './timestamped-value-serde.ts';
 import type { SessionStore, WindowStore } from './window-store.ts';
 
-export interface WindowSettings {
-  readonly windowSizeMs: number;
+interface SessionSettings {
   readonly retentionMs: number;
+  /** Undefined: the application's default. */
+  readonly place?: StorePlace | undefined;
+}
+
+export interface WindowSettings extends SessionSettings {
+  readonly windowSizeMs: number;
   readonly retainsDuplicates?: boolean;
   readonly returnsExpired?: boolean;
 }
@@ -22,11 +27,11 @@ interface Serdes<K, V> {
 
 export function windowStoreBuilder<K, V>(
   name: string,
-  { windowSizeMs, retentionMs, retainsDuplicates = false }: WindowSettings,
+  { windowSizeMs, retentionMs, place, retainsDuplicates = false }: WindowSettings,
   { keySerde, valueSerde }: Serdes<K, V>,
 ): StoreBuilder<WindowStore<K, V>> {
   const serdes = serdeChoice(keySerde, valueSerde);
-  const own = { serdes, windowSizeMs, retentionMs, retainsDuplicates, isTimestamped: false };
+  const own = { serdes, windowSizeMs, retentionMs, place, retainsDuplicates, isTimestamped: false };
   return new SettableStoreBuilder<WindowStore<K, V>>(
     name,
     (settings) => new LocalWindowStore({ ...settings, ...own }),
@@ -54,10 +59,15 @@ export function timestampedWindowStoreBuilder<K, V>(
 
 export function sessionStoreBuilder<K, V>(
   name: string,
-  retentionMs: number,
+  { retentionMs, place }: SessionSettings,
   { keySerde, valueSerde }: Serdes<K, V>,
 ): StoreBuilder<SessionStore<K, V>> {
-  const own = { serdes: serdeChoice(keySerde, valueSerde), retentionMs, isTimestamped: false };
+  const own = {
+    serdes: serdeChoice(keySerde, valueSerde),
+    retentionMs,
+    place,
+    isTimestamped: false,
+  };
   return new SettableStoreBuilder<SessionStore<K, V>>(
     name,
     (settings) => new LocalSessionStore({ ...settings, ...own }),

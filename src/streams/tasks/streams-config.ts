@@ -34,7 +34,7 @@ export interface StreamsProperties {
    */
   readonly 'processing.guarantee'?: 'at_least_once' | 'exactly_once_v2';
   /**
-   * The folder for key-value stores on disk. They survive the end of the process, so that less is restored. Without
+   * The folder for stores on disk. They survive the end of the process, so that less is restored. Without
    * it, all stores are in memory. Only on Node.
    */
   readonly 'state.dir'?: string;

@@ -2,9 +2,12 @@ import { silentLogger } from '../../base/logger.ts';
 import { IllegalArgumentException } from '../records/exceptions.ts';
 import type { Deserializer, Serializer } from '../records/serde.ts';
 import type { KeyValueStore, ValueAndTimestamp } from '../state/key-value-store.ts';
+import { QueryableStoreTypes } from '../state/queryable-store-types.ts';
+import type { ReadOnlyWindowStore } from '../state/read-only-stores.ts';
 import type { StateStore } from '../state/state-store.ts';
 import { TaskId } from '../state/task-id.ts';
 import { ThreadCache } from '../state/thread-cache.ts';
+import type { SessionStore, WindowStore } from '../state/window-store.ts';
 import type { OutputRecord } from '../tasks/record-collector.ts';
 import { StreamTask } from '../tasks/stream-task.ts';
 import { readStreamsSettings, type StreamsProperties } from '../tasks/streams-config.ts';
@@ -113,6 +116,21 @@ export class TopologyTestDriver {
 
   getTimestampedKeyValueStore<K, V>(name: string): KeyValueStore<K, ValueAndTimestamp<V>> | null {
     return this.#store(name) as KeyValueStore<K, ValueAndTimestamp<V>> | null;
+  }
+
+  /** Returns a read-only view without timestamps. Null if there is no such window store. */
+  getWindowStore<K, V>(name: string): ReadOnlyWindowStore<K, V> | null {
+    const store = this.getStateStore<object>(name);
+    const type = QueryableStoreTypes.windowStore<K, V>();
+    return store !== null && type.accepts(store) ? type.create(() => [store]) : null;
+  }
+
+  getTimestampedWindowStore<K, V>(name: string): WindowStore<K, ValueAndTimestamp<V>> | null {
+    return this.getStateStore(name);
+  }
+
+  getSessionStore<K, V>(name: string): SessionStore<K, V> | null {
+    return this.getStateStore(name);
   }
 
   getStateStore<S>(name: string): S | null {

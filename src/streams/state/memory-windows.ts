@@ -1,11 +1,6 @@
 import { type BinaryKey, timeAt } from './binary-key.ts';
-import type { BytesMemory } from './bytes-memory.ts';
+import type { WindowedBytes, WindowedEntry } from './bytes-memory.ts';
 import { ValueSlab } from './value-slab.ts';
-
-export interface SuffixedEntry {
-  readonly suffix: BinaryKey;
-  readonly value: Uint8Array;
-}
 
 /** The entries of one key, sorted. Entry `i` is `keys[i]`, `times[i]` and `slots[i]`. */
 interface Group {
@@ -17,8 +12,8 @@ interface Group {
   readonly slots: number[];
 }
 
-/** Entries whose keys end with times. They are grouped by key and sorted by time. */
-export class SuffixedBytes implements BytesMemory {
+/** Windows or sessions in memory. They are grouped by key and sorted by time. */
+export class MemoryWindows implements WindowedBytes {
   readonly #suffixLength: number;
   readonly #byBase = new Map<BinaryKey, Group>();
   #values = new ValueSlab();
@@ -29,7 +24,6 @@ export class SuffixedBytes implements BytesMemory {
     this.#suffixLength = suffixLength;
   }
 
-  /** Returns the whole key of an entry with this time, or undefined if there is none. */
   keyAt(base: BinaryKey, timeMs: number): BinaryKey | undefined {
     const last = this.#last;
     if (last.base === base && last.group.times[last.index] === timeMs) {
@@ -62,30 +56,23 @@ export class SuffixedBytes implements BytesMemory {
     }
   }
 
-  /** Returns a key's entries from one time to another, both inclusive. */
-  between(base: BinaryKey, from: BinaryKey, to: BinaryKey): readonly SuffixedEntry[] {
+  between(base: BinaryKey, fromMs: number, toMs: number): readonly WindowedEntry[] {
     const group = this.#byBase.get(base);
     if (group === undefined) return [];
-    const start = placeOf(group, timeAt(from, 0), base + from);
-    let end = placeOf(group, timeAt(to, 0), base + to);
-    while (group.keys[end]?.startsWith(base + to)) end += 1;
-    return group.keys.slice(start, end).map((key, offset) => ({
+    const start = placeOf(group, fromMs, '');
+    return group.keys.slice(start, placeOf(group, toMs + 1, '')).map((key, offset) => ({
+      base,
       suffix: key.slice(base.length),
       value: this.#valueAt(group, start + offset),
     }));
   }
 
-  /** Returns the entries of all keys within these times, sorted by time and then by key. */
-  allBetween(
-    from: BinaryKey,
-    to: BinaryKey,
-  ): readonly (SuffixedEntry & { readonly base: BinaryKey })[] {
+  allBetween(fromMs: number, toMs: number): readonly WindowedEntry[] {
     return [...this.#byBase.keys()]
-      .flatMap((base) => this.between(base, from, to).map((entry) => ({ ...entry, base })))
+      .flatMap((base) => this.between(base, fromMs, toMs))
       .sort((a, b) => compare(a.suffix, b.suffix) || compare(a.base, b.base));
   }
 
-  /** Deletes entries with earlier times. */
   expire(beforeMs: number): void {
     for (const [base, group] of this.#byBase) {
       this.#delete(base, group, { from: 0, to: placeOf(group, beforeMs, '') });
@@ -117,16 +104,11 @@ export class SuffixedBytes implements BytesMemory {
   /** Returns the place of a key, or the place where it belongs. */
   #seek(key: BinaryKey): { base: BinaryKey; group: Group; index: number } {
     if (key === this.#last.key) return this.#last;
-    const { base } = this.split(key);
+    const base = key.slice(0, -this.#suffixLength);
     const group = this.#byBase.get(base) ?? emptyGroup();
     const index = placeOf(group, timeAt(key, base.length), key);
     this.#last = { key, base, group, index };
     return this.#last;
-  }
-
-  split(key: BinaryKey): { readonly base: BinaryKey; readonly suffix: BinaryKey } {
-    const end = key.length - this.#suffixLength;
-    return { base: key.slice(0, end), suffix: key.slice(end) };
   }
 }
 

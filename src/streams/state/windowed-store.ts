@@ -1,0 +1,110 @@
+import { KeyValue, Record } from '../records/record.ts';
+import { type Window, Windowed } from '../records/windowed.ts';
+import { type BinaryKey, timeAt } from './binary-key.ts';
+import type { WindowedBytes, WindowedEntry } from './bytes-memory.ts';
+import { DiskWindows } from './disk-windows.ts';
+import type { FlushedChange, FlushingStore } from './flushing-store.ts';
+import { LoggedBytes, type LoggedBytesOptions } from './logged-bytes.ts';
+import { MemoryWindows } from './memory-windows.ts';
+import { Retention } from './retention.ts';
+import type { StateStore, StateStoreContext, StorePlace } from './state-store.ts';
+import { type SerdeChoice, StoreSerdes } from './store-serdes.ts';
+
+export interface WindowedStoreOptions<K, V> extends LoggedBytesOptions {
+  readonly serdes: SerdeChoice<K, V>;
+  readonly retentionMs: number;
+  /** Undefined: the application's default. */
+  readonly place?: StorePlace | undefined;
+}
+
+/** The common part of window and session stores, in memory or on disk. */
+export abstract class WindowedStore<K, V> implements StateStore, FlushingStore<Windowed<K>, V> {
+  protected entries: WindowedBytes;
+  protected logged: LoggedBytes;
+  protected readonly retention: Retention;
+  readonly #options: WindowedStoreOptions<K, V>;
+  readonly #suffixLength: number;
+  #openSerdes: StoreSerdes<K, V> | undefined;
+
+  constructor(options: WindowedStoreOptions<K, V>, suffixLength: number) {
+    this.#options = options;
+    this.#suffixLength = suffixLength;
+    this.entries = new MemoryWindows(suffixLength);
+    this.logged = new LoggedBytes(options, this.entries);
+    this.retention = new Retention(options.retentionMs, (timeMs) => this.entries.expire(timeMs));
+  }
+
+  /** Decodes the suffix of a key. */
+  protected abstract windowOf(suffix: BinaryKey): Window;
+
+  /** Returns the timestamp with which the cache forwards an update. */
+  protected abstract timestampOf(window: Window, recordTimestamp: number): number;
+
+  name(): string {
+    return this.#options.name;
+  }
+
+  init(context: StateStoreContext): void {
+    const { name, serdes, place } = this.#options;
+    this.#openSerdes = new StoreSerdes(context, name, serdes);
+    const disk = context.openOnDisk(name, place);
+    if (disk !== undefined) {
+      this.entries = new DiskWindows(disk, this.#suffixLength);
+      this.logged = new LoggedBytes(this.#options, this.entries);
+    }
+    this.logged.open(context);
+    context.register(this, (change) => {
+      const key = this.logged.restore(change);
+      this.retention.observe(timeAt(key, key.length - this.#suffixLength));
+    });
+  }
+
+  setFlushListener(
+    listener: (change: FlushedChange<Windowed<K>, V>) => void,
+    sendsOldValues: boolean,
+  ): boolean {
+    return this.logged.setFlushListener(({ key, newValue, oldValue, context }) => {
+      const serdes = this.serdes();
+      const window = this.windowOf(key.slice(-this.#suffixLength));
+      const windowed = new Windowed(serdes.key(key.slice(0, -this.#suffixLength)), window);
+      const timestamp = this.timestampOf(window, context.timestamp);
+      listener({
+        newValue: serdes.value(newValue),
+        oldValue: serdes.value(oldValue),
+        record: new Record(windowed, null, timestamp, context.headers),
+      });
+    }, sendsOldValues);
+  }
+
+  flush(): void {
+    this.logged.flush();
+  }
+
+  close(): void {
+    this.logged.close();
+  }
+
+  persistent(): boolean {
+    return this.entries instanceof DiskWindows;
+  }
+
+  isOpen(): boolean {
+    return this.logged.isOpen;
+  }
+
+  /** Throws InvalidStateStoreException if the store is closed. */
+  protected serdes(): StoreSerdes<K, V> {
+    this.logged.checkOpen();
+    return this.#openSerdes as StoreSerdes<K, V>;
+  }
+
+  protected *decoded(
+    entries: readonly WindowedEntry[],
+  ): IterableIterator<KeyValue<Windowed<K>, V>> {
+    const serdes = this.serdes();
+    for (const { base, suffix, value } of entries) {
+      const key = new Windowed(serdes.key(base), this.windowOf(suffix));
+      yield new KeyValue(key, serdes.value(value) as V);
+    }
+  }
+}
