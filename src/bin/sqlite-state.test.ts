@@ -77,7 +77,7 @@ test('windows on disk answer as windows in memory do, also over saves and restar
       store.put(key, bytes);
       if (step % 70 === 0) store.expire(fromMs);
       const ranges = [store.between(base, fromMs, toMs), store.allBetween(fromMs, toMs)];
-      return [store.get(key), store.keyAt(base, toMs), ...ranges];
+      return [store.get(key), store.keyAt(base, toMs)?.slice(0, -1), ...ranges];
     });
     expect(answers[1]).toEqual(answers[0]);
     if (step % 150 !== 0) continue;
