@@ -35,6 +35,11 @@ function ourTool(name: string, ...args: readonly string[]): string {
   return `${status}: ${stdout}${stderr}`;
 }
 
+function listWithKcat({ bootstrap }: BrokerProcess, settings: Record<string, string>): string {
+  const options = Object.entries(settings).flatMap(([key, value]) => ['-X', `${key}=${value}`]);
+  return spawnSync('kcat', ['-b', bootstrap, '-L', ...options], { encoding: 'utf8' }).stdout;
+}
+
 beforeAll(async () => {
   broker = await startBrokerUnderTest(saslProperties);
   const config = ['--command-config', clientConfig('PLAIN', 'admin')];
@@ -112,11 +117,7 @@ describe.each(logins)('%s', (mechanism, username) => {
       'sasl.username': username,
       'sasl.password': `${username}-secret`,
     };
-    const options = Object.entries(settings).flatMap(([key, value]) => ['-X', `${key}=${value}`]);
-    const { stdout } = spawnSync('kcat', ['-b', broker.bootstrap, '-L', ...options], {
-      encoding: 'utf8',
-    });
-    expect(stdout).toContain('topic "by-');
+    expect(listWithKcat(broker, settings)).toContain('topic "by-');
   });
 });
 
@@ -160,6 +161,16 @@ describe.skipIf(certificates === undefined)('TLS', () => {
     await admin.connect();
     expect(await admin.createTopics({ topics: [{ topic: 'encrypted' }] })).toBe(true);
     await admin.disconnect();
+  });
+
+  test.skipIf(!hasKcat)('kcat, with a certificate', () => {
+    const settings = {
+      'security.protocol': 'SSL',
+      'ssl.ca.location': authority,
+      'ssl.certificate.location': alice,
+      'ssl.key.location': alice,
+    };
+    expect(listWithKcat(secure, settings)).toContain('topic "encrypted"');
   });
 
   test.skipIf('reason' in apache)('the Java client and our tools list topics', () => {
