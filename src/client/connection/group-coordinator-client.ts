@@ -10,6 +10,7 @@ export interface CommittedOffset extends TopicPartition {
 }
 
 export interface OffsetToCommit {
+  readonly metadata?: string;
   readonly offset: number;
   /** The leader epoch of the record before it. -1 or undefined means unknown. */
   readonly leaderEpoch?: number;
@@ -84,11 +85,11 @@ export class GroupCoordinatorClient extends CoordinatorClient {
       groupInstanceId: member.groupInstanceId,
       topics: groupByTopic(offsets).map(({ topic, partitions }) => ({
         name: topic,
-        partitions: partitions.map(({ partition, offset, leaderEpoch }) => ({
+        partitions: partitions.map(({ partition, offset, leaderEpoch, metadata = '' }) => ({
           partitionIndex: partition,
           committedOffset: offset,
           committedLeaderEpoch: leaderEpoch ?? -1,
-          committedMetadata: '',
+          committedMetadata: metadata,
         })),
       })),
     });

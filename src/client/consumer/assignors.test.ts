@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rangeAssignor, roundRobinAssignor } from './assignors.ts';
+import { cooperativeStickyAssignor, rangeAssignor, roundRobinAssignor } from './assignors.ts';
 
 const subscriptions = (members: Readonly<Record<string, readonly string[]>>) =>
   new Map(
@@ -40,4 +40,14 @@ test('round robin deals all partitions out and skips who did not subscribe', () 
 test('a topic that does not exist is left out', () => {
   const members = subscriptions({ C0: ['nope'] });
   expect(show(rangeAssignor.assign(members, new Map()))).toEqual({ C0: '' });
+});
+
+test('sticky balances members with different topics', () => {
+  const members = subscriptions({ C0: ['a'], C1: ['a', 'b'], C2: ['a', 'b', 'c'] });
+  const counts = new Map(Object.entries({ a: 1, b: 2, c: 3 }));
+  expect(show(cooperativeStickyAssignor.assign(members, counts))).toEqual({
+    C0: 'a0',
+    C1: 'b0 b1',
+    C2: 'c0 c1 c2',
+  });
 });

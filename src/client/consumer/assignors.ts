@@ -1,5 +1,6 @@
 import type { MemberSubscription } from '../connection/consumer-protocol-codec.ts';
 import type { TopicPartition } from '../connection/topic-partition.ts';
+import { assignSticky } from './cooperative-sticky.ts';
 
 /** The group's members by their ids. */
 export type MemberSubscriptions = ReadonlyMap<string, MemberSubscription>;
@@ -8,6 +9,8 @@ export type Assignments = ReadonlyMap<string, readonly TopicPartition[]>;
 /** The algorithm that a group's leader uses to assign partitions. All members must support the same `name`. */
 export interface Assignor {
   readonly name: string;
+  /** True if members may keep their partitions during a rebalance (KIP-429). */
+  readonly isCooperative?: boolean;
   /** Assigns partitions to members. `partitionCounts` holds only topics that exist. */
   assign(members: MemberSubscriptions, partitionCounts: ReadonlyMap<string, number>): Assignments;
   /** What this member tells the leader's assignor (`MemberSubscription.userData`). */
@@ -61,12 +64,21 @@ export const roundRobinAssignor: Assignor = {
   },
 };
 
+/** Moves only the partitions that the balance requires. Members keep reading the others meanwhile. */
+export const cooperativeStickyAssignor: Assignor = {
+  name: 'cooperative-sticky',
+  isCooperative: true,
+  assign: assignSticky,
+};
+
 /** Assignors by class name, as in `partition.assignment.strategy`, and by short name. */
 export const assignorsByName: ReadonlyMap<string, Assignor> = new Map([
   ['RangeAssignor', rangeAssignor],
   ['range', rangeAssignor],
   ['RoundRobinAssignor', roundRobinAssignor],
   ['roundrobin', roundRobinAssignor],
+  ['CooperativeStickyAssignor', cooperativeStickyAssignor],
+  ['cooperative-sticky', cooperativeStickyAssignor],
 ]);
 
 function emptyAssignments(members: MemberSubscriptions): Map<string, TopicPartition[]> {

@@ -66,6 +66,10 @@ export class ConsumerMembership implements Membership {
     return this.#needsJoin;
   }
 
+  get hasLostPartitions(): boolean {
+    return this.#epoch === 0;
+  }
+
   get identity() {
     const { memberId, generationId } = this;
     return { memberId, generationId, groupInstanceId: this.#config.groupInstanceId };

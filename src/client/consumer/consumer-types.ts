@@ -10,6 +10,10 @@ export interface PartitionRecords extends TopicPartition {
 
 /** Called before the consumer loses partitions and after it gets new ones. */
 export interface RebalanceListener {
+  /** Called before the consumer joins a rebalance, also if it keeps its partitions. */
+  onJoining?(): void | Promise<void>;
+  /** Replaces `onRevoked` for partitions that another member may own already. */
+  onLost?(partitions: readonly TopicPartition[]): void | Promise<void>;
   onRevoked?(partitions: readonly TopicPartition[]): void | Promise<void>;
   onAssigned?(partitions: readonly TopicPartition[]): void | Promise<void>;
 }

@@ -85,6 +85,36 @@ test.for(protocols)(
   },
 );
 
+test('cooperative members give up only the partitions that move, before others get them', async () => {
+  const cluster = await clusterWithRecords(4, 100);
+  const group = { 'group.id': 'g', 'partition.assignment.strategy': 'CooperativeStickyAssignor' };
+  const events: string[] = [];
+  const member = (id: string) => {
+    const consumer = consumerOf(cluster, { ...group, 'client.id': id });
+    const note = (verb: string) => (partitions: readonly { partition: number }[]) => {
+      const numbers = partitions.map(({ partition }) => partition).sort();
+      if (0 < numbers.length) events.push(`${id} ${verb} ${numbers}`);
+    };
+    consumer.subscribe([topic], {
+      onAssigned: note('gets'),
+      onRevoked: note('gives up'),
+      onLost: note('has lost'),
+    });
+    return consumer;
+  };
+  const first = member('a');
+  await pollUntil(cluster, [first], () => first.assignment.length === 4);
+  const second = member('b');
+  await pollUntil(cluster, [first, second], () => second.assignment.length === 2);
+  expect(events.splice(0)).toEqual(['a gets 0,1,2,3', 'a gives up 2,3', 'b gets 2,3']);
+  expect(second.groupMetadata().generationId).toBe(3);
+  // The first member stops polling, and misses a rebalance.
+  second.enforceRebalance();
+  while (second.assignment.length < 4) await cluster.run(second.poll(10_000));
+  await cluster.run(first.poll(500));
+  expect(events.slice(0, 2)).toEqual(['b gets 0,1', 'a has lost 0,1']);
+});
+
 test('a group goes on where it has committed', async () => {
   const cluster = await clusterWithRecords(1, 10);
   const settings = { 'group.id': 'g', 'max.poll.records': '4' };

@@ -3,12 +3,7 @@ import { nextTurn } from '../../base/scheduler.ts';
 import { Admin } from '../admin/admin.ts';
 import type { ListedOffset } from '../admin/admin-types.ts';
 import type { ClientProperties } from '../connection/client-config.ts';
-import {
-  BrokerError,
-  ClientError,
-  IllegalStateError,
-  TimeoutError,
-} from '../connection/client-errors.ts';
+import { ClientError, IllegalStateError, TimeoutError } from '../connection/client-errors.ts';
 import type { ClientPorts } from '../connection/client-ports.ts';
 import {
   type CommittedOffset,
@@ -16,18 +11,15 @@ import {
   GroupCoordinatorClient,
 } from '../connection/group-coordinator-client.ts';
 import type { Metric } from '../connection/sampled-stat.ts';
-import {
-  formatTopicPartition,
-  type TopicPartition,
-  withoutPartitions,
-} from '../connection/topic-partition.ts';
+import { formatTopicPartition, type TopicPartition } from '../connection/topic-partition.ts';
 import type { Assignor } from './assignors.ts';
 import { type ConsumerConfig, readConsumerConfig } from './consumer-config.ts';
 import { ConsumerMembership } from './consumer-membership.ts';
 import type { PartitionRecords, RebalanceListener } from './consumer-types.ts';
 import { Fetcher } from './fetcher.ts';
 import { GroupMembership } from './group-membership.ts';
-import { type Membership, mayJoinAgain } from './membership.ts';
+import type { Membership } from './membership.ts';
+import { Rebalancer } from './rebalancer.ts';
 import { StartingPositions } from './starting-positions.ts';
 import {
   type ConsumedPartition,
@@ -50,7 +42,7 @@ export class Consumer {
   readonly #coordinator: GroupCoordinatorClient | undefined;
   #membership: Membership | undefined;
   #subscription: readonly string[] | RegExp = [];
-  #listener: RebalanceListener = {};
+  readonly #rebalancer: Rebalancer;
   #joining: Promise<void> | undefined;
   #positioning: Promise<void> | undefined;
   #failure: unknown;
@@ -77,11 +69,14 @@ export class Consumer {
     this.#starts = new StartingPositions(config, this.#admin, this.#subscriptions, (partitions) =>
       this.committed(partitions),
     );
+    this.#rebalancer = new Rebalancer(client, this.#subscriptions, async () => {
+      if (config.commitsAutomatically) await this.#commitQuietly();
+    });
     this.#committedAtMs = ports.clock.monotonicMs();
   }
 
   get assignment(): readonly TopicPartition[] {
-    return this.#subscriptions.partitions.map(({ topic, partition }) => ({ topic, partition }));
+    return this.#rebalancer.owned;
   }
 
   /** Subscribes to topics. The next poll joins the group. Throws IllegalStateError without `group.id`. */
@@ -93,7 +88,7 @@ export class Consumer {
       );
     }
     this.#subscription = topics;
-    this.#listener = listener;
+    this.#rebalancer.listener = listener;
     const isClassic = this.config.groupProtocol === 'classic';
     const Protocol = isClassic ? GroupMembership : ConsumerMembership;
     this.#membership ??= new Protocol(this.#admin.client, this.config, coordinator, {
@@ -122,8 +117,7 @@ export class Consumer {
       this.#throwFailure();
       // Commits before collecting: the application has processed earlier polls, but not this one.
       this.#commitWhenDue();
-      const records = this.#fetcher.collect();
-      if (this.#joining === undefined) this.#fetcher.sendFetches();
+      const records = this.#rebalancer.isChanging ? [] : this.#collect();
       if (0 < records.length) return records;
       const leftMs = deadlineMs - clock.monotonicMs();
       if (leftMs <= 0) return [];
@@ -143,9 +137,15 @@ export class Consumer {
     return { groupId, generationId, memberId, groupInstanceId };
   }
 
-  /** Joins the group again with the next poll. Partitions are revoked and assigned anew. */
+  /** Joins the group again with the next poll. */
   enforceRebalance(): void {
     this.#membership?.requestJoin();
+  }
+
+  /** Drops all partitions without a commit and joins again. Reading continues at the committed offsets. */
+  abandonPartitions(): void {
+    this.#subscriptions.assign([]);
+    this.enforceRebalance();
   }
 
   /** Makes a waiting poll check its state again. */
@@ -190,6 +190,7 @@ export class Consumer {
   async commit(
     offsets: readonly (TopicPartition & {
       readonly offset: number;
+      readonly metadata?: string;
     })[] = this.#subscriptions.positions(),
   ): Promise<void> {
     const coordinator = this.#coordinator;
@@ -222,6 +223,7 @@ export class Consumer {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#rebalancer.stop();
     if (this.config.commitsAutomatically) await this.#commitQuietly();
     await this.#membership?.leave();
     this.#membership?.dispose();
@@ -232,6 +234,12 @@ export class Consumer {
   /** Returns the current values of Kafka's consumer-fetch-manager-metrics. */
   metrics(): readonly Metric[] {
     return this.#fetcher.metrics.list();
+  }
+
+  #collect(): readonly PartitionRecords[] {
+    const records = this.#fetcher.collect();
+    this.#fetcher.sendFetches();
+    return records;
   }
 
   #assigned(partition: TopicPartition): ConsumedPartition {
@@ -251,7 +259,7 @@ export class Consumer {
   #prepare(): void {
     const membership = this.#membership;
     if (membership?.needsJoin === true) {
-      this.#joining ??= this.#keepingFailure(this.#join(membership)).finally(() => {
+      this.#joining ??= this.#keepingFailure(this.#rebalancer.join(membership)).finally(() => {
         this.#joining = undefined;
       });
       return;
@@ -285,30 +293,6 @@ export class Consumer {
       return;
     }
     throw failure;
-  }
-
-  async #join(membership: Membership): Promise<void> {
-    for (let failures = 0; membership.needsJoin && !this.#isClosed; failures++) {
-      try {
-        await this.#giveUp(membership.revoked(this.assignment));
-        const kept = this.assignment;
-        const assigned = await membership.join();
-        this.#subscriptions.assign(assigned);
-        this.#admin.client.metadata.want(assigned.map(({ topic }) => topic));
-        await this.#listener.onAssigned?.(withoutPartitions(assigned, kept));
-      } catch (error) {
-        if (!mayJoinAgain(error)) throw error;
-        const isQuick = error instanceof BrokerError && error.code === 'MEMBER_ID_REQUIRED';
-        if (!isQuick) await this.#admin.client.pause(this.#admin.client.backoffMs(failures));
-      }
-    }
-  }
-
-  async #giveUp(revoked: readonly TopicPartition[]): Promise<void> {
-    if (revoked.length === 0) return;
-    if (this.config.commitsAutomatically) await this.#commitQuietly();
-    await this.#listener.onRevoked?.(revoked);
-    this.#subscriptions.assign(withoutPartitions(this.assignment, revoked));
   }
 
   async #subscribedTopics(): Promise<readonly string[]> {

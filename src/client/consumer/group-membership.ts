@@ -20,6 +20,7 @@ import type { GroupCoordinatorClient } from '../connection/group-coordinator-cli
 import type { TopicPartition } from '../connection/topic-partition.ts';
 import type { Assignor, MemberSubscriptions } from './assignors.ts';
 import type { ConsumerConfig } from './consumer-config.ts';
+import { withoutMoving } from './cooperative-sticky.ts';
 import type { Membership, MembershipEvents } from './membership.ts';
 
 const protocolType = 'consumer';
@@ -31,12 +32,13 @@ const noGeneration = -1;
 export class GroupMembership implements Membership {
   memberId = '';
   generationId = noGeneration;
+  hasLostPartitions = false;
   readonly #client: ClusterClient;
   readonly #config: ConsumerConfig;
   readonly #coordinator: GroupCoordinatorClient;
   readonly #events: MembershipEvents;
   #needsJoin = true;
-  /** The partitions that the member gave up for the running rebalance. The assignor may return them. */
+  /** The partitions that the member had before the running rebalance. The assignor may return them. */
   #ownedBefore: readonly TopicPartition[] = [];
   #heartbeatTimer: Disposable | undefined;
   #polledAtMs = 0;
@@ -72,10 +74,12 @@ export class GroupMembership implements Membership {
     this.#events.notify();
   }
 
-  /** All partitions: they may get other owners in a rebalance. */
+  /** All partitions, unless all assignors are cooperative and the member is still in the group. */
   revoked(owned: readonly TopicPartition[]): readonly TopicPartition[] {
+    const keeps = this.#isCooperative && !this.hasLostPartitions;
+    this.hasLostPartitions = false;
     if (0 < owned.length) this.#ownedBefore = owned;
-    return owned;
+    return keeps ? [] : owned;
   }
 
   /** Records that the application called poll (for `max.poll.interval.ms`). */
@@ -92,7 +96,7 @@ export class GroupMembership implements Membership {
     try {
       const joined = await this.#joinGroup();
       const assignment = await this.#syncGroup(joined);
-      this.#needsJoin = false;
+      this.#needsJoin = this.hasLostPartitions;
       this.#ownedBefore = [];
       this.#startHeartbeats();
       this.#log('INFO', `Successfully joined group with generation ${this.generationId}`);
@@ -126,10 +130,14 @@ export class GroupMembership implements Membership {
     this.#stopHeartbeats();
   }
 
+  get #isCooperative(): boolean {
+    return this.#config.assignors.every(({ isCooperative }) => isCooperative);
+  }
+
   async #joinGroup(): Promise<JoinGroupResponse> {
     const config = this.#config;
     const topics = await this.#events.topics();
-    const owned = this.#ownedBefore;
+    const owned = this.#reportedPartitions();
     const timeoutMs = Math.max(config.requestTimeoutMs, config.maxPollIntervalMs + joinGraceMs);
     const message = {
       groupId: this.#coordinator.groupId,
@@ -151,6 +159,12 @@ export class GroupMembership implements Membership {
     this.memberId = response.memberId;
     this.generationId = response.generationId;
     return response;
+  }
+
+  /** A cooperative assignor withholds reported partitions from other members, so it gets no former ones. */
+  #reportedPartitions(): readonly TopicPartition[] {
+    const mayWithhold = this.#config.assignors.some(({ isCooperative }) => isCooperative);
+    return mayWithhold ? this.#events.owned() : this.#ownedBefore;
   }
 
   async #syncGroup(joined: JoinGroupResponse): Promise<readonly TopicPartition[]> {
@@ -264,6 +278,7 @@ export class GroupMembership implements Membership {
   #reset(): void {
     this.memberId = '';
     this.generationId = noGeneration;
+    this.hasLostPartitions = true;
     this.requestJoin();
   }
 
@@ -278,7 +293,8 @@ function encodeAll(
   members: MemberSubscriptions,
   counts: ReadonlyMap<string, number>,
 ) {
-  const assignments = assignor.assign(members, counts);
+  const wanted = assignor.assign(members, counts);
+  const assignments = assignor.isCooperative ? withoutMoving(members, wanted) : wanted;
   const userData = assignor.sharedData?.(members, assignments) ?? null;
   return [...assignments].map(([memberId, partitions]) => ({
     memberId,

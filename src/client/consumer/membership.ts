@@ -9,6 +9,8 @@ export interface Membership extends Disposable {
   readonly generationId: number;
   /** Whether the consumer has to call `join`. */
   readonly needsJoin: boolean;
+  /** Whether the member has dropped out of the group since the last call of `revoked`. */
+  readonly hasLostPartitions: boolean;
   readonly identity: {
     readonly memberId: string;
     readonly generationId: number;
