@@ -3,7 +3,7 @@
  * tagged fields only if they differ from their default. Bytes are base64. `kafka-dump-log.sh
  * --cluster-metadata-decoder` prints this format.
  */
-import { fromBase64, toBase64 } from './internal/base64.ts';
+import { fromBase64, toBase64 } from './base64.ts';
 import { defaultOf, defaultTest, isArray, type Message } from './internal/defaults.ts';
 import { isPresent, isTagged } from './internal/struct-codec.ts';
 import type { FieldSchema, FieldType, PrimitiveType, StructSchema } from './schema.ts';

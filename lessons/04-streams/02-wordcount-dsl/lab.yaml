@@ -35,7 +35,7 @@ steps:
   group:
     checks:
       between:
-        contents: {topic: streams-wordcount-counts-repartition, match: '^(\w+)\t\1$'}
+        topic: {name: streams-wordcount-counts-repartition}
       state:
         contents: {topic: streams-wordcount-counts-changelog, values: long, match: '^\w+\t\d+$'}
     solution:

@@ -1,7 +1,7 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { fromBase64, toBase64 } from '../internal/base64.ts';
+import { fromBase64, toBase64 } from '../base64.ts';
 
 /** A SCRAM mechanism (RFC 5802). `type` is its number in Kafka's protocol. */
 export interface ScramMechanism {

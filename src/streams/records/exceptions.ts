@@ -48,3 +48,8 @@ export class IllegalArgumentException extends TypeError {
 export class UnsupportedOperationException extends Error {
   override readonly name = 'UnsupportedOperationException';
 }
+
+/** The exception handler of an instance has returned SHUTDOWN_APPLICATION. */
+export class ShutdownRequestedException extends StreamsException {
+  override readonly name = 'ShutdownRequestedException';
+}

@@ -7,7 +7,7 @@ import {
 } from '../../client/connection/topic-partition.ts';
 import { Consumer } from '../../client/consumer/consumer.ts';
 import type { PartitionRecords } from '../../client/consumer/consumer-types.ts';
-import type { StreamTask } from './stream-task.ts';
+import type { SourceOffset, StreamTask } from './stream-task.ts';
 
 interface Changelog extends TopicPartition {
   readonly task: StreamTask;
@@ -17,11 +17,6 @@ interface Changelog extends TopicPartition {
   /** The end offset when the restore began. */
   readonly endOffset: number;
 }
-
-/** Returns the application's committed offsets. */
-type CommittedOffsets = (
-  partitions: readonly TopicPartition[],
-) => Promise<readonly (TopicPartition & { readonly offset: number })[]>;
 
 const pollMs = 100;
 const earliest = -2;
@@ -35,7 +30,7 @@ export async function restoreStores(
   ports: ClientPorts,
   properties: ClientProperties,
   tasks: readonly StreamTask[],
-  committedOffsets: CommittedOffsets,
+  committedOffsets: readonly SourceOffset[],
 ): Promise<number> {
   const places = tasks.flatMap((task) =>
     [...task.changelogs].map(([storeName, topic]) => ({
@@ -47,7 +42,7 @@ export async function restoreStores(
   );
   if (places.length === 0) return 0;
   const whole = await findLimits(ports, properties, places);
-  const changelogs = await withinCommitted(whole, committedOffsets);
+  const changelogs = withinCommitted(whole, committedOffsets);
   const open = new Map(
     changelogs
       .map(afterDisk)
@@ -62,16 +57,14 @@ export async function restoreStores(
  * Limits the restore of tables that use their own topic as changelog. Records after the committed
  * offset are not restored, because the task processes them.
  */
-async function withinCommitted(
+function withinCommitted(
   changelogs: readonly Changelog[],
-  committedOffsets: CommittedOffsets,
-): Promise<readonly Changelog[]> {
+  committedOffsets: readonly SourceOffset[],
+): readonly Changelog[] {
   const isSource = ({ task, topic }: Changelog) =>
     task.partitions.some((each) => each.topic === topic);
-  const sources = changelogs.filter(isSource);
-  if (sources.length === 0) return changelogs;
   const committed = new Map(
-    (await committedOffsets(sources)).map((each) => [formatTopicPartition(each), each.offset]),
+    committedOffsets.map((each) => [formatTopicPartition(each), each.offset]),
   );
   return changelogs.map((changelog) => {
     if (!isSource(changelog)) return changelog;

@@ -8,6 +8,7 @@ import { SeededRandom } from '../../host/virtual/seeded-random.ts';
 import { startTestCluster, type TestCluster } from '../../testing/cluster.ts';
 import { Consumed, Materialized, Produced } from '../dsl/settings.ts';
 import { StreamsBuilder } from '../dsl/streams-builder.ts';
+import { EmitStrategy, TimeWindows } from '../dsl/windows.ts';
 import { Serdes } from '../records/serdes.ts';
 import { QueryableStoreTypes, StoreQueryParameters } from '../state/queryable-store-types.ts';
 import {
@@ -344,4 +345,82 @@ describe('KafkaStreams against a broker', () => {
     );
     expect(streams.state()).toBe('ERROR');
   });
+});
+
+test('tasks keep running while a rebalance waits for an instance that is cut off', async () => {
+  await createTopics();
+  const builder = new StreamsBuilder();
+  builder.stream('inputTopic').to('outputTopic');
+  const topology = builder.build();
+  const start = async (machine: string) => {
+    const streams = application(machine, {}, topology);
+    await cluster.run(streams.start());
+    return streams;
+  };
+  const one = await start('app1');
+  await cluster.until(() => one.state() === 'RUNNING');
+  const two = await start('app2');
+  await cluster.until(() => two.state() === 'RUNNING' && one.state() === 'RUNNING');
+  cluster.network.cut('app2', 'worker1');
+  await start('app3');
+  await cluster.until(() => one.state() === 'REBALANCING');
+  await produce('a', 'b');
+  expect(await values(2)).toEqual(['a', 'b']);
+  expect(one.state()).toBe('REBALANCING');
+});
+
+test('a restart does not forward the final result of a window again', async () => {
+  await createTopics();
+  const builder = new StreamsBuilder();
+  builder
+    .stream<string, string>('inputTopic')
+    .groupBy((_key, word) => word)
+    .windowedBy(TimeWindows.ofSizeWithNoGrace(1000))
+    .emitStrategy(EmitStrategy.onWindowClose())
+    .count()
+    .toStream((key) => key.key())
+    .to('outputTopic', Produced.with(Serdes.String(), Serdes.Long()));
+  const topology = builder.build();
+  for (const word of ['a', 'b', 'c', 'd']) {
+    const streams = application('app', {}, topology);
+    await cluster.run(streams.start());
+    await cluster.until(() => streams.state() === 'RUNNING');
+    await produce(word);
+    await cluster.scheduler.advance(2000);
+    await cluster.run(streams.close());
+  }
+  expect(await outputs(3)).toEqual(['a 1', 'b 1', 'c 1']);
+});
+
+test('commits delete processed records from repartition topics, and from no others', async () => {
+  const admin = await createTopics();
+  await cluster.run(application('app').start());
+  await produce('a b a');
+  await outputs(3);
+  const topics = ['inputTopic', 'streams-wordcount-word-counts-repartition'];
+  const earliest = topics.map((topic) => ({ topic, partition: 0, timestamp: -2 }));
+  const starts = async () =>
+    (await cluster.run(admin.listOffsets(earliest))).map(({ offset }) => offset);
+  expect(await starts()).toEqual([0, 0]);
+  await cluster.scheduler.advance(35_000);
+  expect(await starts()).toEqual([0, 3]);
+});
+
+test('SHUTDOWN_APPLICATION stops all instances', async () => {
+  await createTopics();
+  const builder = new StreamsBuilder();
+  builder.stream<string, string>('inputTopic').foreach((_key, line) => JSON.parse(line));
+  const topology = builder.build();
+  const instances = ['app1', 'app2'].map((machine) => application(machine, {}, topology));
+  for (const each of instances) {
+    each.setUncaughtExceptionHandler(() => 'SHUTDOWN_APPLICATION');
+    await cluster.run(each.start());
+    await cluster.until(() => each.state() === 'RUNNING');
+  }
+  await produce('{');
+  await cluster.until(() => instances.every((each) => each.state() === 'ERROR'));
+  expect(failures.splice(0).map(String).sort()).toEqual([
+    expect.stringContaining('requested SHUTDOWN_APPLICATION'),
+    expect.stringContaining('Exception caught in process'),
+  ]);
 });

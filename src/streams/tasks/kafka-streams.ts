@@ -2,7 +2,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import { randomUuid } from '../../base/random.ts';
 import { sleep } from '../../base/scheduler.ts';
 import { Admin } from '../../client/admin/admin.ts';
-import { IllegalStateException } from '../records/exceptions.ts';
+import { IllegalStateException, ShutdownRequestedException } from '../records/exceptions.ts';
 import type { Serializer } from '../records/serde.ts';
 import type { StoreQueryParameters } from '../state/queryable-store-types.ts';
 import type { StateFolder } from '../state/state-database.ts';
@@ -10,6 +10,7 @@ import type { StreamPartitioner } from '../topology/processor.ts';
 import { Topology } from '../topology/topology.ts';
 import { GlobalTables } from './global-tables.ts';
 import { queryStore } from './query-store.ts';
+import { RepartitionPurger } from './repartition-purger.ts';
 import type { StreamTask } from './stream-task.ts';
 import { StreamThread } from './stream-thread.ts';
 import {
@@ -39,7 +40,10 @@ export type StreamsState =
 export type StateListener = (newState: StreamsState, oldState: StreamsState) => void;
 
 /** How to react to an error that no other handler has handled. */
-export type UncaughtExceptionResponse = 'REPLACE_THREAD' | 'SHUTDOWN_CLIENT';
+export type UncaughtExceptionResponse =
+  | 'REPLACE_THREAD'
+  | 'SHUTDOWN_CLIENT'
+  | 'SHUTDOWN_APPLICATION';
 export type StreamsUncaughtExceptionHandler = (error: unknown) => UncaughtExceptionResponse;
 
 const logSource = 'org.apache.kafka.streams.KafkaStreams';
@@ -62,6 +66,9 @@ export class StreamsClient {
   #threads: StreamThread[] = [];
   #globalTables: GlobalTables | undefined;
   #metadata: StreamsMetadataState | undefined;
+  #purger: RepartitionPurger | undefined;
+  /** The error for which this instance has requested SHUTDOWN_APPLICATION. */
+  #shutdownCause: unknown;
   #threadsStarted = 0;
   #state: StreamsState = 'CREATED';
   #listener: StateListener | undefined;
@@ -194,19 +201,18 @@ export class StreamsClient {
 
   async #startThreads(): Promise<void> {
     const admin = Admin.create(this.#host, adminProperties(this.#clientId, this.#settings));
-    try {
-      const topics = await prepareTopics(admin, Topology.builderOf(this.#topology), this.#settings);
-      const server = this.#settings.properties['application.server'];
-      this.#metadata = new StreamsMetadataState(topics, typeof server === 'string' ? server : '');
-      const { restore } = threadClients(`${this.#clientId}-global`, this.#settings);
-      const globalTables = new GlobalTables(this.#host, this.#settings, topics, restore);
-      await globalTables.load();
-      this.#globalTables = globalTables;
-      this.#track(globalTables.run().catch((error: unknown) => this.#onThreadError(error, topics)));
-      for (let i = 0; i < this.#settings.threadCount; i++) this.#addThread(topics);
-    } finally {
-      admin.close();
-    }
+    this.#held.push({ dispose: () => admin.close() });
+    const topics = await prepareTopics(admin, Topology.builderOf(this.#topology), this.#settings);
+    const { purgeIntervalMs } = this.#settings;
+    this.#purger = new RepartitionPurger(admin, this.#host.clock, topics.plan, purgeIntervalMs);
+    const server = this.#settings.properties['application.server'];
+    this.#metadata = new StreamsMetadataState(topics, typeof server === 'string' ? server : '');
+    const { restore } = threadClients(`${this.#clientId}-global`, this.#settings);
+    const globalTables = new GlobalTables(this.#host, this.#settings, topics, restore);
+    await globalTables.load();
+    this.#globalTables = globalTables;
+    this.#track(globalTables.run().catch((error: unknown) => this.#onThreadError(error, topics)));
+    for (let i = 0; i < this.#settings.threadCount; i++) this.#addThread(topics);
   }
 
   #addThread(topics: PreparedTopics): void {
@@ -224,6 +230,7 @@ export class StreamsClient {
       events: {
         onRebalancing: () => this.#onRebalancing(thread),
         onRunning: () => this.#onRunning(thread),
+        onCommitted: (offsets) => this.#purger?.committed(offsets),
       },
     });
     this.#threads.push(thread);
@@ -252,13 +259,21 @@ export class StreamsClient {
 
   #onThreadError(error: unknown, topics: PreparedTopics): void {
     const isRunning = this.#state === 'REBALANCING' || this.#state === 'RUNNING';
-    if (this.#onError(error) === 'REPLACE_THREAD' && isRunning) {
+    const isDecided =
+      error instanceof ShutdownRequestedException || this.#shutdownCause !== undefined;
+    const response = isDecided ? 'SHUTDOWN_CLIENT' : this.#onError(error);
+    if (response === 'SHUTDOWN_APPLICATION') {
+      this.#shutdownCause = error;
+      // The new thread carries the request to the group.
+      this.#metadata?.requestShutdown();
+    }
+    if (isRunning && (response === 'REPLACE_THREAD' || response === 'SHUTDOWN_APPLICATION')) {
       this.#addThread(topics);
       return;
     }
     if (isRunning) this.#setState('PENDING_ERROR');
     this.#stopAll();
-    this.#host.fail(error);
+    this.#host.fail(this.#shutdownCause ?? error);
   }
 
   #onRebalancing(thread: StreamThread): void {

@@ -116,6 +116,10 @@ export class NodeContext implements EngineContext {
     return this.#task.streamTimeMs;
   }
 
+  get emittedMs(): Map<string, number> {
+    return this.#task.emittedMs;
+  }
+
   print(line: string): void {
     this.#task.environment.print(line);
   }

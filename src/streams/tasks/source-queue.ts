@@ -33,11 +33,12 @@ export class SourceQueue {
   readonly source: SourceEntry;
   /** The offset after the last record that was taken or skipped. */
   nextOffset: number | undefined;
+  /** The highest timestamp that was processed. -1 before the first record. */
+  partitionTimeMs = -1;
   readonly #task: TaskContext;
   #waiting: RawRecord[] = [];
   #at = 0;
   #head: ConsumerRecord | undefined;
-  #partitionTimeMs = -1;
 
   constructor(
     place: { readonly topic: string; readonly partition: number },
@@ -60,12 +61,6 @@ export class SourceQueue {
     for (const record of records) this.#waiting.push(record);
   }
 
-  clear(): void {
-    this.#waiting = [];
-    this.#at = 0;
-    this.#head = undefined;
-  }
-
   /** Returns the first valid record. Throws StreamsException if the serde cannot read it. */
   peek(): ConsumerRecord | undefined {
     while (this.#head === undefined) {
@@ -83,7 +78,7 @@ export class SourceQueue {
     if (head === undefined) return;
     this.#head = undefined;
     this.nextOffset = head.offset + 1;
-    this.#partitionTimeMs = Math.max(this.#partitionTimeMs, head.timestamp);
+    this.partitionTimeMs = Math.max(this.partitionTimeMs, head.timestamp);
   }
 
   /** Returns undefined for a record that is skipped: it is unreadable, or its timestamp is negative. */
@@ -103,7 +98,7 @@ export class SourceQueue {
       return undefined;
     }
     const record = { topic, partition, offset, timestamp, headers, key, value };
-    const extracted = source.extractTimestamp(record, this.#partitionTimeMs);
+    const extracted = source.extractTimestamp(record, this.partitionTimeMs);
     if (0 <= extracted)
       return extracted === timestamp ? record : { ...record, timestamp: extracted };
     this.#task.skip(source.name, `negative extracted timestamp ${extracted}`);

@@ -5,6 +5,7 @@ import { Record } from '../records/record.ts';
 import type { StateStore, StoreChange } from '../state/state-store.ts';
 import type { TaskId } from '../state/task-id.ts';
 import type { Punctuator } from '../topology/processor.ts';
+import { decodeCommitMetadata, encodeCommitMetadata } from './commit-metadata.ts';
 import type { Edge } from './node-context.ts';
 import { ProcessorGraph } from './processor-graph.ts';
 import { type RawRecord, SourceQueue } from './source-queue.ts';
@@ -16,6 +17,8 @@ export interface SourceOffset {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
+  /** An encoded `CommitMetadata`. */
+  readonly metadata: string;
 }
 
 const noHeaders = new Headers();
@@ -78,11 +81,6 @@ export class StreamTask {
     for (const store of context.stores.values()) store.init(context);
   }
 
-  /** Whether it has started and is not closed. */
-  get isRunning(): boolean {
-    return this.#isRunning;
-  }
-
   get isCommitRequested(): boolean {
     return this.#context.isCommitRequested;
   }
@@ -129,8 +127,9 @@ export class StreamTask {
     return this.#context.stores;
   }
 
-  /** Initializes the processors. The stores must be restored. */
-  start(): void {
+  /** Initializes the processors. The stores must be restored. Stream time continues from `committed`. */
+  start(committed: readonly SourceOffset[] = []): void {
+    for (const each of committed) this.#continueFrom(each);
     this.#guard('init', () => this.#graph.init(this.#context));
     this.#isRunning = true;
   }
@@ -204,21 +203,19 @@ export class StreamTask {
     this.#context.isCommitRequested = false;
   }
 
-  /** Forgets waiting records: after a rebalance they are read again. Only after a commit. */
-  suspend(): void {
-    for (const queue of this.#queues) queue.clear();
-  }
-
   /**
    * Returns the offsets to commit: the next offset of each partition that has advanced since the
    * last commit.
    */
   uncommittedOffsets(): readonly SourceOffset[] {
     return this.#queues.flatMap((queue) => {
-      const { topic, partition, nextOffset: offset } = queue;
-      return offset === undefined || offset === this.#committed.get(queue)
-        ? []
-        : { topic, partition, offset };
+      const { topic, partition, partitionTimeMs, nextOffset: offset } = queue;
+      if (offset === undefined || offset === this.#committed.get(queue)) return [];
+      const metadata = encodeCommitMetadata({
+        partitionTimeMs,
+        emittedMs: this.#context.emittedMs,
+      });
+      return { topic, partition, offset, metadata };
     });
   }
 
@@ -234,6 +231,18 @@ export class StreamTask {
     this.#isRunning = false;
     for (const store of this.#context.stores.values()) store.close();
     this.#context.disk?.close();
+  }
+
+  #continueFrom({ topic, partition, metadata }: SourceOffset): void {
+    const queue = this.#queueOf(topic, partition);
+    if (queue === undefined) return;
+    const context = this.#context;
+    const { partitionTimeMs, emittedMs } = decodeCommitMetadata(metadata);
+    queue.partitionTimeMs = partitionTimeMs;
+    context.streamTimeMs = Math.max(context.streamTimeMs, partitionTimeMs);
+    for (const [name, timeMs] of emittedMs) {
+      context.emittedMs.set(name, Math.max(timeMs, context.emittedMs.get(name) ?? timeMs));
+    }
   }
 
   #queueOf(topic: string, partition: number): SourceQueue | undefined {

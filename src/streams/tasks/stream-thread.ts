@@ -24,6 +24,7 @@ export interface ThreadEvents {
   /** The group is rebalancing, or tasks are being restored. */
   onRebalancing(): void;
   onRunning(): void;
+  onCommitted(offsets: readonly SourceOffset[]): void;
 }
 
 export interface ThreadOptions {
@@ -59,8 +60,10 @@ export class StreamThread {
   /** The group's generation in which the tasks were assigned. Exactly-once commits must name it. */
   #owner: ConsumerGroupMetadata | undefined;
   #tasks: readonly StreamTask[] = [];
-  /** Tasks that were committed and stopped for a rebalance. The next assignment may contain them. */
-  #suspended: readonly StreamTask[] = [];
+  /** New tasks whose stores are being restored. */
+  #restoring: readonly StreamTask[] = [];
+  /** True from the start of a rebalance to the next assignment. The group may refuse commits meanwhile. */
+  #isRebalancing = true;
   /** Ensures that tasks do not change while a record is being processed. */
   #lock: Promise<unknown> = Promise.resolve();
   #committedAtMs: number;
@@ -102,13 +105,18 @@ export class StreamThread {
       .filter(({ subTopology }) => !subTopology.isGlobal)
       .flatMap(({ sources }) => [...sources.keys()]);
     this.#consumer.subscribe(subscribed, {
-      onRevoked: () => this.#exclusively(() => this.#suspendTasks()),
-      onAssigned: (partitions) => this.#exclusively(() => this.#takeTasks(partitions)),
+      onJoining: () => this.#whileOwner(() => this.#beginRebalance()),
+      onRevoked: (partitions) => this.#whileOwner(() => this.#handOver(partitions)),
+      onLost: () =>
+        this.#exclusively(() => this.#startOver('It is not a member of the group any more.')),
+      onAssigned: () => this.#exclusively(() => this.#takeTasks()),
     });
     try {
       await this.#collector.init();
       while (!this.#isStopping) await this.#runOnce();
-      await this.#exclusively(() => this.#suspendTasks());
+      await this.#whileOwner(async () => {
+        if (!this.#isRebalancing) await this.#handOver(this.#consumer.assignment);
+      });
     } finally {
       this.#closeTasks();
       await this.#consumer.close();
@@ -124,24 +132,25 @@ export class StreamThread {
   async #runOnce(): Promise<void> {
     const polled = await this.#consumer.poll(this.#pollTimeoutMs());
     if (this.#isStopping) return;
-    // During a rebalance there are no tasks. The consumer is still polled but returns no records.
-    if (polled.length === 0 && this.#tasks.length === 0) return;
+    // A restore holds the lock. Polls must continue meanwhile, or the consumer leaves the group.
+    if (polled.length === 0 && (0 < this.#restoring.length || this.#tasks.length === 0)) return;
     await this.#whileOwner(async () => {
       for (const { topic, partition, records } of polled) {
         for (const task of this.#tasks) task.addRecords(topic, partition, records);
       }
+      if (this.#isRebalancing && this.#options.settings.isExactlyOnce) return;
       await this.#processAll();
       for (const task of this.#tasks) task.punctuateSystemTime();
       this.#collector.check();
-      await this.#commitWhenDue();
+      if (!this.#isRebalancing) await this.#commitWhenDue();
     });
   }
 
   /** The time until the next commit or punctuator, at most `poll.ms`. */
   #pollTimeoutMs(): number {
     const { host, settings } = this.#options;
-    // Without tasks there are no commits, so the time of the next one may have passed.
-    if (this.#tasks.length === 0) return settings.pollMs;
+    // There are no commits in these states, so the time of the next one may have passed.
+    if (this.#isRebalancing || this.#tasks.length === 0) return settings.pollMs;
     const nowMs = host.clock.nowMs();
     const toPunctuationMs = this.#tasks.map(
       ({ nextPunctuationMs }) => (nextPunctuationMs ?? Number.POSITIVE_INFINITY) - nowMs,
@@ -189,7 +198,9 @@ export class StreamThread {
     }
     await this.#collector.flush();
     const offsets = this.#tasks.map((task) => ({ task, own: task.uncommittedOffsets() }));
-    await this.#commitOffsets(offsets.flatMap(({ own }) => own));
+    const all = offsets.flatMap(({ own }) => own);
+    await this.#commitOffsets(all);
+    this.#options.events.onCommitted(all);
     for (const { task, own } of offsets) {
       task.markCommitted(own);
       task.save(this.#positionOf);
@@ -209,27 +220,33 @@ export class StreamThread {
     }
   }
 
-  async #suspendTasks(): Promise<void> {
+  /**
+   * Commits before the thread joins the group. With exactly-once the tasks then pause, because a
+   * transaction could time out during the rebalance. Otherwise they continue.
+   */
+  async #beginRebalance(): Promise<void> {
+    if (this.#isRebalancing) return;
+    this.#isRebalancing = true;
     this.#options.events.onRebalancing();
-    if (this.#tasks.length === 0) return;
-    try {
-      await this.#commit();
-    } catch (error) {
-      if (!(error instanceof TaskMigratedException)) throw error;
-      await this.#startOver(error);
-    }
-    for (const task of this.#tasks) {
+    await this.#commit();
+    if (this.#options.settings.isExactlyOnce) this.#consumer.pause(this.#consumer.assignment);
+  }
+
+  /** Commits, and closes the tasks of these partitions. */
+  async #handOver(partitions: readonly TopicPartition[]): Promise<void> {
+    await this.#commit();
+    const leaving = this.#tasks.filter((task) => hasPartition(task, partitions));
+    for (const task of leaving) {
       task.save(this.#positionOf, true);
-      task.suspend();
+      this.#tasks = this.#tasks.filter((each) => each !== task);
+      task.close();
     }
-    this.#suspended = this.#tasks;
-    this.#tasks = [];
   }
 
   #closeTasks(): void {
-    for (const task of [...this.#tasks, ...this.#suspended]) task.close();
+    for (const task of [...this.#tasks, ...this.#restoring]) task.close();
     this.#tasks = [];
-    this.#suspended = [];
+    this.#restoring = [];
   }
 
   /** Runs `work`. If it finds that another member has the tasks, drops them and joins the group again. */
@@ -239,8 +256,7 @@ export class StreamThread {
         await work();
       } catch (error) {
         if (!(error instanceof TaskMigratedException)) throw error;
-        await this.#startOver(error);
-        this.#consumer.enforceRebalance();
+        await this.#startOver(error.message);
       }
     });
   }
@@ -249,14 +265,15 @@ export class StreamThread {
    * Drops the tasks and their uncommitted results. After the next assignment, their stores are
    * restored. Simplified: Java restores a corrupted task without a rebalance.
    */
-  async #startOver(error: TaskMigratedException): Promise<void> {
+  async #startOver(reason: string): Promise<void> {
     const { host, name } = this.#options;
     host.logger?.log(
       'WARN',
       logSource,
-      `${name} may have lost its tasks to another instance. It drops their uncommitted results and joins the group again. ${error.message}`,
+      `${name} may have lost its tasks to another instance. It drops their uncommitted results and joins the group again. ${reason}`,
     );
     this.#closeTasks();
+    this.#consumer.abandonPartitions();
     await this.#collector.close();
     if (this.#isStopping) return;
     this.#collector = this.#newCollector();
@@ -272,42 +289,31 @@ export class StreamThread {
     );
   }
 
-  async #takeTasks(partitions: readonly TopicPartition[]): Promise<void> {
-    const { events, host } = this.#options;
-    events.onRebalancing();
-    const kept = this.#resumeTasks(partitions);
-    const ids = new Set(kept.map(({ id }) => String(id)));
-    const created = this.#createTasks(partitions, (id) => !ids.has(String(id)));
+  /** Creates and restores the assigned tasks that the thread does not have yet. */
+  async #takeTasks(): Promise<void> {
+    const { events, host, name } = this.#options;
+    const owner = this.#consumer.groupMetadata();
+    // Without a generation, the coordinator would accept this thread's transactions unchecked.
+    if (this.#isStopping || owner.generationId < 0) return;
+    this.#owner = owner;
+    const ids = new Set(this.#tasks.map(({ id }) => String(id)));
+    const created = this.#createTasks(this.#consumer.assignment, (id) => !ids.has(String(id)));
     const names = [...ids, ...created.map(({ id }) => id)].join(', ');
-    host.logger?.log('INFO', logSource, `${this.#options.name} assigned tasks [${names}]`);
-    this.#suspended = [...kept, ...created];
-    await restoreStores(host, this.#clients.restore, created, (asked) =>
-      this.#consumer.committed(asked),
-    );
-    for (const task of created) task.start();
-    this.#tasks = this.#suspended;
-    this.#suspended = [];
+    host.logger?.log('INFO', logSource, `${name} assigned tasks [${names}]`);
+    if (0 < created.length) await this.#restore(created);
+    this.#consumer.resume(this.#consumer.assignment);
+    this.#isRebalancing = false;
     this.#committedAtMs = host.clock.monotonicMs();
     events.onRunning();
   }
 
-  /**
-   * Returns the suspended tasks that are still assigned to this thread, and closes the others. If the
-   * thread has missed a generation of the group, it closes all of them, because another member may
-   * have had them.
-   */
-  #resumeTasks(partitions: readonly TopicPartition[]): readonly StreamTask[] {
-    const before = this.#owner;
-    const owner = this.#consumer.groupMetadata();
-    this.#owner = owner;
-    const isNext =
-      before?.memberId === owner.memberId && before.generationId + 1 === owner.generationId;
-    const kept = this.#suspended.filter(
-      (task) => isNext && task.isRunning && hasPartition(task, partitions),
-    );
-    this.#suspended = this.#suspended.filter((task) => !kept.includes(task));
-    this.#closeTasks();
-    return kept;
+  async #restore(tasks: readonly StreamTask[]): Promise<void> {
+    this.#restoring = tasks;
+    const committed = await this.#consumer.committed(tasks.flatMap((task) => task.partitions));
+    await restoreStores(this.#options.host, this.#clients.restore, tasks, committed);
+    for (const task of tasks) task.start(committed);
+    this.#tasks = [...this.#tasks, ...tasks];
+    this.#restoring = [];
   }
 
   #createTasks(

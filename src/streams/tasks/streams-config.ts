@@ -38,6 +38,8 @@ export interface StreamsProperties {
    * it, all stores are in memory. Only on Node.
    */
   readonly 'state.dir'?: string;
+  /** How often a commit deletes processed records from repartition topics. 30,000 ms by default. */
+  readonly 'repartition.purge.interval.ms'?: number;
   /** Where the stores of the DSL are kept if there is a `state.dir`. On disk (`rocksDB`) by default. */
   readonly 'default.dsl.store'?: 'rocksDB' | 'in_memory';
   /** A class such as `LogAndContinueExceptionHandler`, or an object. */
@@ -62,6 +64,7 @@ export interface StreamsSettings {
   readonly maxTaskIdleMs: number;
   readonly stateDir: string | undefined;
   readonly storePlace: StorePlace;
+  readonly purgeIntervalMs: number;
   readonly pollMs: number;
   readonly threadCount: number;
   readonly replicationFactor: number;
@@ -110,6 +113,7 @@ export function readStreamsSettings(properties: StreamsProperties): StreamsSetti
     stateDir: readStateDir(properties['state.dir']),
     storePlace: readStorePlace(properties['default.dsl.store']),
     maxTaskIdleMs: read('max.task.idle.ms', 0, -1),
+    purgeIntervalMs: read('repartition.purge.interval.ms', 30_000, 0),
     pollMs: read('poll.ms', 100, 0),
     threadCount: read('num.stream.threads', 1, 1),
     replicationFactor: read('replication.factor', -1, -1),

@@ -1,6 +1,7 @@
 import type { TopicPartition } from '../../client/connection/topic-partition.ts';
 import type { Assignments, MemberSubscriptions } from '../../client/consumer/assignors.ts';
 import { partitionForKey } from '../../protocol/murmur2.ts';
+import { ShutdownRequestedException } from '../records/exceptions.ts';
 import type { Serializer } from '../records/serde.ts';
 import type { StreamPartitioner } from '../topology/processor.ts';
 import { taskCountOf } from './internal-topics.ts';
@@ -50,19 +51,27 @@ export interface StreamsMetadata {
 /** A member in the data that the group's leader sends to all members. */
 type ToldMember = readonly [server: string, partitions: readonly (readonly [string, number])[]];
 
+/** A member sends this in place of its address to stop all instances (KIP-671). */
+const shutdownRequest = 'SHUTDOWN_REQUESTED';
+
 /**
  * Knows which instance has which tasks (Java's StreamsMetadataState). Each instance sends its
  * `application.server` when it joins the group. The group's leader sends the whole list with the
  * assignment.
  */
 export class StreamsMetadataState {
-  readonly #server: string;
+  #server: string;
   readonly #topics: PreparedTopics;
   #members: readonly ToldMember[] = [];
 
   constructor(topics: PreparedTopics, server: string) {
     this.#topics = topics;
     this.#server = server;
+  }
+
+  /** Makes all instances stop after the next rebalance. */
+  requestShutdown(): void {
+    this.#server = shutdownRequest;
   }
 
   ownData(): Uint8Array {
@@ -77,10 +86,15 @@ export class StreamsMetadataState {
     return new TextEncoder().encode(JSON.stringify(told));
   }
 
-  /** The data comes from this engine, because others use another assignor. */
+  /** The data comes from this engine, because others use another assignor. Throws ShutdownRequestedException. */
   learn(userData: Uint8Array | null): void {
     this.#members =
       userData === null ? [] : (JSON.parse(new TextDecoder().decode(userData)) as ToldMember[]);
+    if (this.#members.some(([server]) => server === shutdownRequest)) {
+      throw new ShutdownRequestedException(
+        'An instance of this application has failed and requested SHUTDOWN_APPLICATION. Its log has the cause.',
+      );
+    }
   }
 
   all(): readonly StreamsMetadata[] {

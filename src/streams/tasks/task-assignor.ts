@@ -24,6 +24,7 @@ interface TaskPartitions {
 export function taskAssignor(plan: TopologyPlan, metadata: StreamsMetadataState): Assignor {
   return {
     name: 'brokerlab-streams',
+    isCooperative: true,
     assign(members, partitionCounts) {
       const share = new FairShare(members, tasksOf(plan, partitionCounts));
       return share.assign();

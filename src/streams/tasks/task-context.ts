@@ -44,6 +44,8 @@ export class TaskContext implements StateStoreContext {
   readonly restoreCallbacks = new Map<string, RestoreCallback>();
   readonly streamTimePunctuations = new PunctuationQueue();
   readonly systemTimePunctuations = new PunctuationQueue();
+  /** See `EngineContext.emittedMs`. */
+  readonly emittedMs = new Map<string, number>();
   recordContext: RecordContext | null = null;
   /** The highest timestamp of a record so far. -1 before the first record. */
   streamTimeMs = -1;

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Admin } from '../../client/admin/admin.ts';
+import { GroupAdmin } from '../../client/admin/group-admin.ts';
 import { Consumer } from '../../client/consumer/consumer.ts';
 import { Producer } from '../../client/producer/producer.ts';
 import type { BrokerProcess } from '../broker-process.ts';
@@ -54,7 +55,7 @@ async function writeInput(): Promise<void> {
   await producer.close();
 }
 
-/** Runs an application over the whole input. Returns what it has written, from `start`. */
+/** Runs an application over the whole input. Returns the records that it has written, and its commits. */
 async function outputOf(engine: StreamsEngine, application: ApplicationName): Promise<string[]> {
   const start = await outputEnd();
   const applicationId = `${application}-${engine.name.split(' ').length}`;
@@ -63,12 +64,22 @@ async function outputOf(engine: StreamsEngine, application: ApplicationName): Pr
     'application.id': applicationId,
     'statestore.cache.max.bytes': '0',
     'commit.interval.ms': '100',
+    '__emit.interval.ms.kstreams.windowed.aggregation__': '0',
+    // Java's window store in memory deletes windows before it has emitted them.
+    'default.dsl.store': 'rocksDB',
   });
   await instance.running();
   const topics = application === 'join' ? inputTopics : ['input'];
   await untilProcessed(broker.bootstrap, applicationId, topics);
   await instance.stop();
-  return await readOutput(start);
+  return [...(await readOutput(start)), ...(await commitsOf(applicationId))];
+}
+
+async function commitsOf(applicationId: string): Promise<string[]> {
+  const admin = Admin.create(localClientPorts(), properties);
+  const offsets = await new GroupAdmin(admin).offsets(applicationId);
+  admin.close();
+  return offsets.map(({ offset, metadata }) => `committed ${offset} ${metadata}`).sort();
 }
 
 async function outputEnd(): Promise<number> {
@@ -100,7 +111,7 @@ async function readOutput(start: number): Promise<string[]> {
 }
 
 describe.skipIf(java === undefined)('the same output as Java Kafka Streams 3.8.0', () => {
-  test.each(['word-count', 'windowed-count', 'join', 'suppress'] as const)(
+  test.each(['word-count', 'windowed-count', 'join', 'suppress', 'final-count'] as const)(
     '%s',
     async (application) => {
       const theirs = await outputOf(java as StreamsEngine, application);

@@ -1,7 +1,7 @@
 import { Consumed, Grouped, Materialized, Produced } from '../../streams/dsl/settings.ts';
 import type { StreamsBuilder } from '../../streams/dsl/streams-builder.ts';
 import { BufferConfig, Suppressed } from '../../streams/dsl/suppressed.ts';
-import { Duration, JoinWindows, TimeWindows } from '../../streams/dsl/windows.ts';
+import { Duration, EmitStrategy, JoinWindows, TimeWindows } from '../../streams/dsl/windows.ts';
 import { Serdes } from '../../streams/records/serdes.ts';
 import type { Windowed } from '../../streams/records/windowed.ts';
 
@@ -49,6 +49,14 @@ export const applications = {
       .windowedBy(tenSeconds)
       .count()
       .suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()))
+      .toStream(windowName)
+      .to('output', counts),
+  'final-count': (builder) =>
+    words(builder)
+      .groupBy((_key, word) => word)
+      .windowedBy(tenSeconds)
+      .emitStrategy(EmitStrategy.onWindowClose())
+      .count()
       .toStream(windowName)
       .to('output', counts),
 } satisfies Readonly<Record<string, Program>>;

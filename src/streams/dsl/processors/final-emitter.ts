@@ -10,12 +10,21 @@ const defaultIntervalMs = 1000;
 /** Decides when closed windows are forwarded (`EmitStrategy.onWindowClose`). */
 export class FinalEmitter {
   readonly #context: EngineContext;
+  readonly #storeName: string;
   #nextAtMs = 0;
-  /** Windows that closed up to this time have been forwarded. -1 before the first. */
-  lastCloseMs = -1;
 
-  constructor(context: EngineContext) {
+  constructor(context: EngineContext, storeName: string) {
     this.#context = context;
+    this.#storeName = storeName;
+  }
+
+  /** Windows that closed up to this time have been forwarded, also before a restart. -1 before the first. */
+  get lastCloseMs(): number {
+    return this.#context.emittedMs.get(this.#storeName) ?? -1;
+  }
+
+  set lastCloseMs(timeMs: number) {
+    this.#context.emittedMs.set(this.#storeName, timeMs);
   }
 
   /** True if the interval is over and further windows may have closed. */

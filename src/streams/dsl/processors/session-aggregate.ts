@@ -39,7 +39,7 @@ export class SessionAggregateProcessor implements Processor<unknown, unknown> {
     this.#openStore = store;
     const listened = isFinal ? undefined : store;
     this.#forwarder = new ChangeForwarder(context, listened, sendsOldValues());
-    this.#emitter = new FinalEmitter(context);
+    this.#emitter = new FinalEmitter(context, this.#aggregation.storeName);
   }
 
   process(record: Record<unknown, unknown>): void {

@@ -36,7 +36,7 @@ export class WindowedState {
     this.store = store;
     const listened = aggregation.isFinal ? undefined : store;
     this.#forwarder = new ChangeForwarder(context, listened, sendsOldValues);
-    this.#emitter = new FinalEmitter(context);
+    this.#emitter = new FinalEmitter(context, aggregation.storeName);
   }
 
   /** Adds a record to a window. `before` is the window's current aggregate, or null. */

@@ -10,6 +10,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.KStream;
@@ -41,6 +42,13 @@ public final class Applications {
         "windowed-count", builder -> words(builder)
             .groupBy((key, word) -> word)
             .windowedBy(WITH_GRACE)
+            .count()
+            .toStream(Applications::windowName)
+            .to("output", COUNTS),
+        "final-count", builder -> words(builder)
+            .groupBy((key, word) -> word)
+            .windowedBy(TEN_SECONDS)
+            .emitStrategy(EmitStrategy.onWindowClose())
             .count()
             .toStream(Applications::windowName)
             .to("output", COUNTS),
