@@ -211,3 +211,19 @@ test('a broker that crashes and comes back is read on', async () => {
   expect(values.get(consumer)).toEqual(['after']);
   await cluster.run(consumer.close());
 });
+
+test('an empty partition does not delay the reading of a full one', async () => {
+  const cluster = await clusterWithRecords(2, 10_000);
+  const consumer = consumerOf(cluster, {
+    'max.partition.fetch.bytes': '1',
+    'max.poll.records': '100',
+  });
+  const full = { topic, partition: 0 };
+  const empty = { topic, partition: 1 };
+  consumer.assign([full, empty]);
+  consumer.seek(full, 0);
+  consumer.seek(empty, 5000);
+  const startMs = cluster.clock.monotonicMs();
+  await pollUntil(cluster, [consumer], () => consumer.position(full) === 5000);
+  expect(cluster.clock.monotonicMs() - startMs).toBeLessThan(consumer.config.fetchMaxWaitMs);
+});

@@ -52,6 +52,9 @@ export class Fetcher {
     const nowMs = this.#client.ports.clock.monotonicMs();
     for (const [nodeId, partitions] of this.#fetchable(nowMs)) {
       if (this.#busyNodes.has(nodeId)) continue;
+      // The broker would hold this fetch for `fetch.max.wait.ms`. That would delay the next fetch
+      // of the partitions that have more records (KAFKA-17182).
+      if (partitions.every(isAtEnd) && this.#hasRecordsFrom(nodeId, nowMs)) continue;
       this.#busyNodes.add(nodeId);
       this.#fetch(nodeId, partitions).then(
         () => this.#onDone(nodeId),
@@ -102,7 +105,7 @@ export class Fetcher {
     for (const each of this.#subscriptions.partitions) {
       const isIdle = !each.isPaused && !each.isFetching && each.fetched === undefined;
       if (!isIdle || each.position === undefined || nowMs < each.notBeforeMs) continue;
-      const node = this.#nearReplica(each, nowMs) ?? metadata.leaderOf(each.topic, each.partition);
+      const node = this.#sourceOf(each, nowMs);
       if (node === undefined) {
         metadata.refreshSoon();
         continue;
@@ -112,6 +115,19 @@ export class Fetcher {
       byNode.set(node, own);
     }
     return byNode;
+  }
+
+  /** Whether fetched records of this broker still wait for a poll. */
+  #hasRecordsFrom(nodeId: number, nowMs: number): boolean {
+    return this.#subscriptions.partitions.some(
+      (each) =>
+        each.fetched !== undefined && !each.isPaused && this.#sourceOf(each, nowMs) === nodeId,
+    );
+  }
+
+  #sourceOf(consumed: ConsumedPartition, nowMs: number): number | undefined {
+    const { topic, partition } = consumed;
+    return this.#nearReplica(consumed, nowMs) ?? this.#client.metadata.leaderOf(topic, partition);
   }
 
   /** Returns the replica that the leader told us to read from (KIP-392), if that broker still exists. */
@@ -291,4 +307,8 @@ function bytesIn(response: FetchResponse): number {
 
 function toError(error: unknown): Error {
   return error instanceof Error ? error : new TypeError(String(error));
+}
+
+function isAtEnd({ position = 0, endOffset }: ConsumedPartition): boolean {
+  return endOffset !== undefined && endOffset <= position;
 }
