@@ -63,6 +63,7 @@ export class Consumer {
     this.#admin = Admin.over(ports, config, logPrefix);
     const { client } = this.#admin;
     client.metadata.allowsAutoTopicCreation = config.allowsAutoTopicCreation;
+    client.metadata.onUpdated(() => this.wakeUp());
     this.#fetcher = new Fetcher(client, config, this.#subscriptions, () => this.wakeUp());
     this.#coordinator =
       config.groupId === undefined ? undefined : new GroupCoordinatorClient(client, config.groupId);
