@@ -56,6 +56,8 @@ export interface KernelBoot {
   readonly machines: readonly string[];
   readonly files: BootOptions['files'];
   readonly workers: WorkerUrls;
+  /** The port of `serveWorkers`, if the page creates the workers. */
+  readonly pageWorkers?: object | undefined;
   /** For file content; more is `No space left on device`. */
   readonly memoryLimitBytes: number;
   /** Above this, content moves to the disk where there is one. */

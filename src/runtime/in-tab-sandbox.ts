@@ -49,7 +49,13 @@ export class InTabProvider implements SandboxProvider {
   async boot(options: BootOptions): Promise<InTabSandbox> {
     options.onProgress?.('Starting the kernel');
     const { kernel: kernelUrl, program, node, inspector } = this.#options.workers;
+    const workers = { program: absolute(program), node: absolute(node) };
+    const ofPage = await pageWorkersIfNeeded(workers);
     const worker = new Worker(kernelUrl, { type: 'module' });
+    const terminate = () => {
+      worker.terminate();
+      ofPage?.terminate();
+    };
     const [near, far] = openChannel();
     const failed = new Promise<never>((_, reject) => {
       worker.onerror = (event) =>
@@ -59,29 +65,36 @@ export class InTabProvider implements SandboxProvider {
     worker.postMessage(far.raw, [far.raw]);
     const kernel: KernelClient = new RpcClient(near);
     try {
-      const booting = kernel.call('boot', {
+      const request = {
         machines: options.machines,
         files: { ...options.files, '*': { ...this.#options.systemFiles, ...options.files['*'] } },
-        workers: { program: absolute(program), node: absolute(node) },
+        workers,
+        pageWorkers: ofPage?.port,
         memoryLimitBytes: this.#options.memoryLimitBytes ?? defaultMemoryLimitBytes,
         spillAboveBytes,
         keepAs: options.keepAs,
         gateway: options.gateway,
-      });
+      };
+      const booting = kernel.call('boot', request, ofPage && [ofPage.port]);
       const { disk, restored } = await Promise.race([booting, failed, aborted]);
       options.onProgress?.('Ready');
       const inspectorUrl = absolute(inspector);
-      return new InTabSandbox(worker, kernel, {
+      return new InTabSandbox({ terminate }, kernel, {
         machines: options.machines,
         disk,
         restored,
         inspectorUrl,
       });
     } catch (error) {
-      worker.terminate();
+      terminate();
       throw error;
     }
   }
+}
+
+async function pageWorkersIfNeeded(urls: WorkerUrls) {
+  if (!navigator.userAgent.includes('Firefox/')) return undefined;
+  return (await import('./page-workers.ts')).serveWorkers(urls);
 }
 
 function absolute(url: string): string {
@@ -104,7 +117,7 @@ export class InTabSandbox implements Sandbox {
   readonly restored: RestoredLab | undefined;
   readonly files: SandboxFiles;
   readonly network: SandboxNetwork;
-  readonly #worker: Worker;
+  readonly #worker: Pick<Worker, 'terminate'>;
   readonly #kernel: KernelClient;
   readonly #inspectorUrl: string;
   readonly #scheduler = new BrowserScheduler();
@@ -117,7 +130,7 @@ export class InTabSandbox implements Sandbox {
   #keepingListener: ((state: KeepingState) => void) | undefined;
 
   constructor(
-    worker: Worker,
+    worker: Pick<Worker, 'terminate'>,
     kernel: KernelClient,
     booted: {
       readonly machines: readonly string[];
@@ -206,7 +219,7 @@ export class InTabSandbox implements Sandbox {
     return this.#kernel.call('snapshotChanges', {});
   }
 
-  /** Ends the kernel's worker and with it, as the browser promises, all workers that it has started. */
+  /** Ends the kernel's worker and the workers of all processes. */
   dispose(): Promise<void> {
     this.#worker.terminate();
     this.#scheduler.close();

@@ -1,7 +1,7 @@
 /// <reference lib="webworker" />
 import { BrowserScheduler } from '../host/browser/browser-scheduler.ts';
 import { OpfsDiskPool } from '../host/browser/opfs-disk-pool.ts';
-import type { HostCalls, HostEvent, KernelBoot, KernelBooted, WorkerUrls } from './host-calls.ts';
+import type { HostCalls, HostEvent, KernelBoot, KernelBooted } from './host-calls.ts';
 import { IndexedLabStore } from './indexed-lab-store.ts';
 import { hostCalls } from './kernel/host-service.ts';
 import { Kernel } from './kernel/kernel.ts';
@@ -11,7 +11,7 @@ import { type Port, wrapPort } from './port.ts';
 import type { KeepingState } from './provider.ts';
 import { type Handlers, serveCalls } from './rpc.ts';
 import { storageAnswer } from './storage-answer.ts';
-import { WorkerPool } from './worker-pool.ts';
+import { pooledWorkers } from './worker-pool.ts';
 
 /** On some systems the disk is memory, too. Then files move there only when memory is almost full. */
 const memoryDiskSpillAboveBytes = 1_342_177_280;
@@ -40,7 +40,7 @@ function servePage(page: Port): void {
 async function bootKernel(
   request: KernelBoot,
 ): Promise<{ readonly kernel: Kernel; readonly booted: Omit<KernelBooted, 'restored'> }> {
-  const host = workerHost(request.workers);
+  const host = await workerHost(request);
   const pool = await disks;
   const spillAboveBytes = pool?.isMemory ? memoryDiskSpillAboveBytes : request.spillAboveBytes;
   const kernel = new Kernel({ ...request, spillAboveBytes }, { ...host, disks: pool });
@@ -71,9 +71,10 @@ async function keepLab(kernel: Kernel, page: Port, labId: string | undefined) {
   return { keeper, restored: await keeper.start() };
 }
 
-function workerHost(urls: WorkerUrls): Omit<KernelHost, 'disks'> {
-  const program = new WorkerPool(() => new Worker(urls.program, { type: 'module' }), 1);
-  const node = new WorkerPool(() => new Worker(urls.node, { type: 'module' }), 0);
+async function workerHost({
+  workers,
+  pageWorkers,
+}: KernelBoot): Promise<Omit<KernelHost, 'disks'>> {
   return {
     // Firefox learned `waitAsync` late.
     sharesMemory: self.crossOriginIsolated && typeof Atomics.waitAsync === 'function',
@@ -81,14 +82,9 @@ function workerHost(urls: WorkerUrls): Omit<KernelHost, 'disks'> {
     after: (delayMs, task) => {
       setTimeout(task, delayMs);
     },
-    startWorker(kind, start, onFailure) {
-      const worker = (kind === 'program' ? program : node).take();
-      worker.onerror = (event) => {
-        event.preventDefault();
-        onFailure(event.message || `cannot load the ${kind} worker`);
-      };
-      worker.postMessage(start, [start.port as MessagePort]);
-      return worker;
-    },
+    startWorker:
+      pageWorkers === undefined
+        ? pooledWorkers(workers)
+        : (await import('./page-workers.ts')).workersOfPage(pageWorkers),
   };
 }

@@ -8,7 +8,12 @@ export class Daemons {
   add(machine: string, daemon: Daemon, isRunning: (pid: number) => boolean): void {
     const known = this.#byMachine.get(machine) ?? [];
     const isAnyRunning = known.some(({ pid }) => isRunning(pid));
-    this.#byMachine.set(machine, isAnyRunning ? [...known, daemon] : [daemon]);
+    const others = known.filter(({ request }) => request !== daemon.request);
+    this.set(machine, isAnyRunning ? [...others, daemon] : [daemon]);
+  }
+
+  set(machine: string, daemons: readonly Daemon[]): void {
+    this.#byMachine.set(machine, daemons);
   }
 
   of(machine: string): readonly Daemon[] {

@@ -11,8 +11,9 @@ import type { FileNode, VirtualFiles } from './virtual-files.ts';
 
 /** A worker that runs one process. */
 export interface ProcessWorker {
-  /** Ends the worker immediately. */
   terminate(): void;
+  /** True while the worker still runs after `terminate`. Absent if `terminate` acts immediately. */
+  readonly isEnding?: boolean;
 }
 
 /** A file that a process holds open by handle. */
@@ -80,6 +81,15 @@ export class KernelProcess implements Endpoint, Reader {
 
   get isGone(): boolean {
     return this.state === 'ending' || this.state === 'ended';
+  }
+
+  /** True if the process runs in the background of its terminal's shell, or has outlived its shell. */
+  get isJob(): boolean {
+    if (this.state !== 'running') return false;
+    if (this.parentPid !== this.terminal?.leaderPid) return this.isOrphan;
+    // A script in the foreground hands the terminal to its children, but keeps it as its input.
+    const readsKeys = this.descriptors.get(0)?.file.isTerminal;
+    return !readsKeys && this.group !== this.terminal.foregroundGroup;
   }
 
   /** Throws FileError for a handle that is not open. */

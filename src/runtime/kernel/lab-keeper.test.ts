@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { createPortHost, type PortHost } from '../../testing/port-host.ts';
 import type { KernelServices } from './kernel-services.ts';
+import { restart } from './lab-calls.ts';
 import { type KeeperOptions, LabKeeper } from './lab-keeper.ts';
 import type { LabChange, LabIndex, LabStore, SavedLab, SavedPage } from './lab-store.ts';
 import { Description, nullFile } from './open-file.ts';
@@ -180,4 +181,31 @@ test('background programs come back with their ids, also a job whose shell has e
   expect([job]).toEqual([{ pid: pids[0] }]);
   expect(pids).toEqual([pids[0], server.pid]);
   expect(after.kernel.processes.takePid()).toBeGreaterThan(server.pid);
+});
+
+const server = { command: ['/usr/bin/jps'], env: {}, cwd: '/home/learner', outputPath: 'log' };
+
+test('a killed server stays down, and `lab start` starts it once', async () => {
+  const store = new MemoryLabStore();
+  const { keeper, kernel } = await boot(store);
+  const machine = kernel.machine('worker1');
+  spawnDetached(kernel, machine, server);
+  const command = ['/usr/bin/jps', '-l'];
+  const { pid } = spawnDetached(kernel, machine, { ...server, command });
+  kernel.processes.kill('worker1', pid, 'SIGKILL');
+  await keeper.saveNow();
+
+  const after = await boot(store);
+  expect(after.kernel.processes.list('worker1')).toHaveLength(1);
+  expect(restart(after.kernel, 'worker1')).toMatchObject([{ command }]);
+  expect(restart(after.kernel, 'worker1')).toEqual([]);
+});
+
+test('a lab comes back although the program of a server was removed', async () => {
+  const store = new MemoryLabStore();
+  const { keeper, kernel, files } = await boot(store);
+  spawnDetached(kernel, kernel.machine('worker1'), server);
+  files.remove('/usr/bin/jps');
+  await keeper.saveNow();
+  expect((await boot(store)).kernel.processes.list('worker1')).toEqual([]);
 });

@@ -168,16 +168,16 @@ export class LabKeeper {
         const file = { id: this.#idOf(node), sizeBytes: node.body.sizeBytes };
         return { path, mode, modifiedAtMs, file };
       });
-    const running = daemons
-      .of(machine.name)
-      .filter(({ pid }) => processes.get(pid) !== undefined)
-      .map(({ pid, request }) => ({ ...request, pid }));
-    const jobs = processes.orphansOn(machine.name).map(({ pid, command, env, cwd }) => {
-      // Its terminal goes with the page.
-      return { pid, command, env, cwd, outputPath: nullPath };
+    const servers = daemons.of(machine.name).map(({ pid, request }) => ({
+      ...request,
+      pid,
+      hasEnded: processes.get(pid)?.isGone ?? true,
+    }));
+    const jobs = processes.jobsOn(machine.name).map(({ pid, command, env, cwd, descriptors }) => {
+      // Terminals and pipes end with the page.
+      return { pid, command, env, cwd, outputPath: descriptors.get(1)?.file.path ?? nullPath };
     });
-    const removed = machine.files.removedSinceFresh();
-    return { nodes, removed, daemons: [...running, ...jobs] };
+    return { nodes, removed: machine.files.removedSinceFresh(), daemons: servers, jobs };
   }
 
   /** Returns the files and folders that differ from a fresh machine, except partitions that are too large. */

@@ -1,7 +1,15 @@
+import { FileError } from '../../base/file-system.ts';
+import { ProcessError } from '../../base/program.ts';
 import type { KernelServices } from './kernel-services.ts';
-import { type SavedLab, type SavedMachine, type SavedPage, savedPageBytes } from './lab-store.ts';
+import {
+  type SavedDaemon,
+  type SavedLab,
+  type SavedMachine,
+  type SavedPage,
+  savedPageBytes,
+} from './lab-store.ts';
 import type { Machine } from './machine.ts';
-import { spawnDetached } from './process-calls.ts';
+import { spawnWithoutParent } from './process-calls.ts';
 import type { FileNode } from './virtual-files.ts';
 
 /**
@@ -20,10 +28,36 @@ export function restoreLab(
   for (const { from, to, ...change } of index.faults) {
     kernel.switchboard.setLink({ from, to, change, both: false });
   }
-  for (const [name, { daemons }] of Object.entries(index.machines)) {
+  for (const [name, saved] of Object.entries(index.machines)) {
     const machine = kernel.machines.get(name);
-    if (machine === undefined) continue;
-    for (const { pid, ...request } of daemons) spawnDetached(kernel, machine, request, pid);
+    if (machine !== undefined) restorePrograms(kernel, machine, saved);
+  }
+}
+
+/** No process has this id. */
+const noPid = 0;
+
+function restorePrograms(
+  kernel: KernelServices,
+  machine: Machine,
+  { daemons, jobs = [] }: SavedMachine,
+): void {
+  const start = (saved: SavedDaemon) => {
+    try {
+      return saved.hasEnded ? noPid : spawnWithoutParent(kernel, machine, saved, saved.pid);
+    } catch (error) {
+      // The learner has removed the program or the folder of its output. The lab starts without it.
+      if (error instanceof ProcessError || error instanceof FileError) return noPid;
+      throw error;
+    }
+  };
+  kernel.daemons.set(
+    machine.name,
+    daemons.map((request) => ({ pid: start(request), request })),
+  );
+  for (const job of jobs) {
+    const process = kernel.processes.get(start(job));
+    if (process !== undefined) process.isOrphan = true;
   }
 }
 

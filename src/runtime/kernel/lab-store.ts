@@ -40,13 +40,17 @@ export interface SavedMachine {
   readonly nodes: readonly SavedNode[];
   /** Files of a fresh machine that the learner has removed. */
   readonly removed: readonly string[];
-  /** The background programs. */
+  /** The servers that `lab start` knows. */
   readonly daemons: readonly SavedDaemon[];
+  /** Programs that were started with `&`. Absent in labs that an earlier build has saved. */
+  readonly jobs?: readonly SavedDaemon[];
 }
 
 export interface SavedDaemon extends DetachedSpawn {
   /** Stands in the program's pid file. Absent in labs that an earlier build has saved. */
   readonly pid?: number;
+  /** The server stays down until `lab start`. */
+  readonly hasEnded?: boolean;
 }
 
 export interface SavedNode {

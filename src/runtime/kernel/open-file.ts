@@ -4,6 +4,8 @@ import type { FileNode, VirtualFiles } from './virtual-files.ts';
 /** An open file, pipe or terminal. Several descriptors can share it, also in several processes. */
 export interface OpenFile {
   readonly isTerminal: boolean;
+  /** Only a regular file has a path. */
+  readonly path?: string;
   /** Null at the end. */
   read(reader: Reader): Promise<Uint8Array<ArrayBuffer> | null> | Uint8Array<ArrayBuffer> | null;
   /** Writes the bytes at once. Returns a promise when the writer has to wait. Throws BrokenPipeError. */
@@ -156,14 +158,14 @@ export class RegularOpenFile implements OpenFile {
   readonly isTerminal = false;
   readonly #files: VirtualFiles;
   readonly #node: FileNode;
-  readonly #path: string;
+  readonly path: string;
   readonly #appends: boolean;
   #position = 0;
 
   constructor(files: VirtualFiles, path: string, mode: 'read' | 'write' | 'append' | 'readWrite') {
     const exists = files.stat(path) !== undefined;
     this.#files = files;
-    this.#path = path;
+    this.path = path;
     this.#appends = mode === 'append';
     this.#node =
       mode === 'write' || (mode !== 'read' && !exists) ? files.create(path) : files.open(path);
@@ -179,7 +181,7 @@ export class RegularOpenFile implements OpenFile {
     const position = this.#appends ? this.#node.body.sizeBytes : this.#position;
     this.#node.body.write(position, bytes);
     this.#position = position + bytes.length;
-    this.#files.changed(this.#node, this.#path);
+    this.#files.changed(this.#node, this.path);
   }
 
   release(): void {

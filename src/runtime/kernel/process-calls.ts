@@ -79,16 +79,28 @@ function spawn(kernel: KernelServices, process: KernelProcess, request: SpawnReq
 const initPid = 1;
 export const nullPath = '/dev/null';
 
-/**
- * Starts a process without a parent. Throws ProcessError when the program does not exist. `oldPid` is the id that the
- * process had before its machine was restored.
- */
+/** Starts a server and remembers it for `lab start`. Throws like `spawnWithoutParent`. */
 export function spawnDetached(
   kernel: KernelServices,
   machine: Machine,
   request: DetachedSpawn,
-  oldPid?: number,
 ): ProcessInfo {
+  const pid = spawnWithoutParent(kernel, machine, request);
+  const isRunning = (other: number) => kernel.processes.get(other) !== undefined;
+  kernel.daemons.add(machine.name, { pid, request }, isRunning);
+  return { pid, parentPid: initPid, command: request.command, startedAtMs: kernel.host.nowMs() };
+}
+
+/**
+ * Starts a process and returns its id. Throws ProcessError when the program does not exist. `oldPid` is the id that the
+ * process had before its machine was restored.
+ */
+export function spawnWithoutParent(
+  kernel: KernelServices,
+  machine: Machine,
+  request: DetachedSpawn,
+  oldPid?: number,
+): number {
   const path = resolvePath(request.cwd, request.outputPath);
   const output = new Description(
     path === nullPath ? nullFile : new RegularOpenFile(machine.files, path, 'append'),
@@ -106,8 +118,5 @@ export function spawnDetached(
     group: undefined,
   });
   if (!('pid' in answer)) throw new ProcessError(`${answer.path}: ${answer.reason}`);
-  const { pid } = answer;
-  const isRunning = (other: number) => kernel.processes.get(other) !== undefined;
-  kernel.daemons.add(machine.name, { pid, request }, isRunning);
-  return { pid, parentPid: initPid, command, startedAtMs: kernel.host.nowMs() };
+  return answer.pid;
 }

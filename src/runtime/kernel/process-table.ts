@@ -120,7 +120,7 @@ export class ProcessTable {
     process.worker?.terminate();
     const waitForSilence = (seen: number) => {
       this.#later(silenceMs, () => {
-        if (process.calls === seen) this.finish(process, exitCode);
+        if (process.calls === seen && !process.worker?.isEnding) this.finish(process, exitCode);
         else waitForSilence(process.calls);
       });
     };
@@ -168,10 +168,10 @@ export class ProcessTable {
     if (this.#adopted.get(pid)?.owner === owner) this.#adopted.delete(pid);
   }
 
-  /** Returns background jobs of a machine whose shells have ended. */
-  orphansOn(machine: string): readonly KernelProcess[] {
+  /** Returns the programs that shells have started with `&` on a machine. */
+  jobsOn(machine: string): readonly KernelProcess[] {
     return [...this.#processes.values()].filter(
-      ({ home, isOrphan, isGone }) => home.name === machine && isOrphan && !isGone,
+      ({ home, isJob }) => home.name === machine && isJob,
     );
   }
 

@@ -34,10 +34,8 @@ export class WebContainerProvider implements SandboxProvider {
   }
 
   async boot(options: BootOptions): Promise<Sandbox> {
-    const obstacle = this.#options.obstacle();
-    if (obstacle !== undefined) throw new SandboxUnavailableError(obstacle);
     options.onProgress?.('Looking for stackblitz.com');
-    await this.#probe();
+    await this.probe();
     options.onProgress?.('Starting a WebContainer');
     const container = await this.#bootContainer(options.signal);
     try {
@@ -53,7 +51,10 @@ export class WebContainerProvider implements SandboxProvider {
     }
   }
 
-  async #probe(): Promise<void> {
+  /** Rejects with SandboxUnavailableError if this page cannot have a container or cannot reach StackBlitz. */
+  async probe(): Promise<void> {
+    const obstacle = this.#options.obstacle();
+    if (obstacle !== undefined) throw new SandboxUnavailableError(obstacle);
     const abort = new AbortController();
     try {
       const limit = this.#options.probeTimeoutMs ?? defaultProbeTimeoutMs;
