@@ -2,12 +2,10 @@ import type { Command } from '../command.ts';
 import type { CommandTable } from '../runtime/executables.ts';
 import * as cat from './cat.ts';
 import * as changeFiles from './change-files.ts';
-import * as copy from './copy.ts';
 import * as head from './head.ts';
 import * as ls from './ls.ts';
 import * as runOthers from './run-others.ts';
 import * as small from './small.ts';
-import * as tail from './tail.ts';
 import * as wc from './wc.ts';
 
 /** Exports a command under each name that stands before it in the lists below. */
@@ -17,13 +15,11 @@ type Module = Readonly<Record<string, unknown>>;
 const ready: readonly (readonly [string, Module])[] = [
   ['cat', cat],
   ['chmod mkdir rm rmdir touch', changeFiles],
-  ['cp mv', copy],
   ['head', head],
   ['ls', ls],
   ['bash sh nohup sudo timeout', runOthers],
   ['basename clear date dirname env hostname id', small],
   ['readlink realpath reset seq sleep uname which whoami yes', small],
-  ['tail', tail],
   ['wc', wc],
 ];
 
@@ -32,11 +28,13 @@ const loaded: readonly (readonly [string, () => Promise<Module>])[] = [
   ['egrep fgrep grep', () => import('./grep.ts')],
   ['cut tee uniq', () => import('./text-filters.ts')],
   ['killall pgrep pkill ps', () => import('./processes.ts')],
+  ['cp mv', () => import('./copy.ts')],
+  ['tail', () => import('./tail.ts')],
   ['tr', () => import('./tr.ts')],
   ['scp ssh', () => import('./remote.ts')],
   ['curl', () => import('./curl.ts')],
   ['nc ping', () => import('./network-tools.ts')],
-  ['less more nano top vi vim watch', () => import('./screen-tools.ts')],
+  ['less man more nano top vi vim watch', () => import('./screen-tools.ts')],
   ['du', () => import('./disk-tools.ts')],
   ['awk gawk', () => import('./awk/awk.ts')],
   ['diff', () => import('./diff.ts')],

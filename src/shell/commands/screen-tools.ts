@@ -20,7 +20,7 @@ const edit = tool(
     const stat = await ctx.host.files.stat(path);
     if (stat?.kind === 'directory') throw new ToolError(`${name}: Is a directory`);
     const opened = ctx.host.terminal?.edit?.(path) ?? Promise.resolve(false);
-    if (await ctx.task.race(opened)) return 0;
+    if (await ctx.task.race(opened)) return print(ctx, `${name} is open in the editor.\n`);
     const hint = `write the file with cat > ${name} <<'END' … END, or change it with sed -i`;
     throw new ToolError(`no editor here: ${hint}`);
   },
@@ -176,5 +176,11 @@ Run COMMAND again and again and show its output. q quits.
 export const top = tool('\nShow the processes of this machine. q quits.', (ctx) =>
   ctx.run(['watch', '-t', 'ps', 'aux']),
 );
+
+export const man = tool('COMMAND\nShow the help of COMMAND page by page.', (ctx, { operands }) => {
+  if (operands.length === 0) throw new ToolError('say which command');
+  const source = 'type "$1" > /dev/null && "$1" --help 2>&1 | less';
+  return ctx.runShell({ source, name: 'man', positional: operands.slice(-1) });
+});
 
 export { edit as nano, edit as vi, edit as vim, less as more };

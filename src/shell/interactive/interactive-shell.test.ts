@@ -188,7 +188,7 @@ test('the terminal learns where prompts, commands and their ends are', async () 
   const aid = `aid=${host.pid}`;
   expect(marks.map(([, data]) => data)).toEqual([
     `C;${aid};cmdline_url=false`,
-    `D;1;${aid}`,
+    `D;1;${aid};cwd_url=%2Fhome%2Flearner`,
     `A;${aid}`,
     `P;k=s;${aid}`,
   ]);
@@ -198,4 +198,10 @@ test('reset puts a terminal back to its first state', async () => {
   const { run, terminal } = await startShell();
   await run('reset');
   expect(terminal.text).toContain('\u001bc');
+});
+
+test('man shows the help of a command in the pager', async () => {
+  const { run } = await startShell();
+  expect(await run('man nothing')).toContain('nothing: not found');
+  expect(await run('man timeout', '(END)')).toContain('--signal=SIGNAL');
 });

@@ -90,7 +90,7 @@ class InteractiveShell {
   async #runCommand(source: string): Promise<void> {
     await this.#terminal.output.write(this.#marks.command(source));
     await this.runLine(source);
-    await this.#terminal.output.write(this.#marks.end(this.#env.lastStatus));
+    await this.#terminal.output.write(this.#marks.end(this.#env.lastStatus, this.#env.cwd));
   }
 
   async #endOfInput(): Promise<void> {

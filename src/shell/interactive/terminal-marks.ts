@@ -25,8 +25,9 @@ export class TerminalMarks {
     return mark(`C;${this.#shell};cmdline_url=${encodeURIComponent(shown)}`);
   }
 
-  end(status: number): string {
-    return mark(`D;${status};${this.#shell}`);
+  /** The command has ended and has left the shell in this folder. */
+  end(status: number, folder: string): string {
+    return mark(`D;${status};${this.#shell};cwd_url=${encodeURIComponent(folder)}`);
   }
 }
 

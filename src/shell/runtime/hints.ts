@@ -8,7 +8,6 @@ const replacements: Readonly<Record<string, string>> = {
   systemctl: 'Use kafka-server-start.sh -daemon and kafka-server-stop.sh.',
   df: 'Use du -sh FOLDER to see the size of a folder.',
   ss: 'Use nc -zv worker1 9092 to see whether a port answers, and jps for the programs that run.',
-  man: 'Type the command with --help, such as ls --help.',
   apt: 'Nothing can be installed here. Type a command to see whether the lab has it.',
 };
 
