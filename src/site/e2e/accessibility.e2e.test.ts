@@ -1,6 +1,6 @@
-import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { problemsOf } from '../../testing/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/open-site.ts';
 import { untilLabIsSaved } from '../../testing/saved-lab.ts';
 
@@ -12,20 +12,6 @@ beforeAll(async () => {
   site = await openSite();
 });
 afterAll(() => site.close());
-
-interface Violation {
-  readonly id: string;
-  readonly nodes: readonly { readonly target: readonly string[] }[];
-}
-
-/** Returns what axe finds, as `rule: elements`. */
-async function problemsOf(page: Page): Promise<readonly string[]> {
-  await page.evaluate(axe.source);
-  const violations = await page.evaluate<readonly Violation[]>(
-    'axe.run().then(({ violations }) => violations)',
-  );
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target).join(' ')}`);
-}
 
 /** What brings the lab into each of its states, in this order. */
 const states: readonly (readonly [string, (page: Page) => Promise<unknown>])[] = [
@@ -121,5 +107,10 @@ test.for(['light', 'dark'] as const)('axe finds nothing on a phone in %s', async
   expect(await problemsOf(page), 'output in the text').toEqual([]);
   await command.getByRole('button', { name: 'Open lab' }).click();
   expect(await problemsOf(page), 'the open sheet').toEqual([]);
+  await page.getByRole('button', { name: 'Frames', exact: true }).click();
+  await page.getByText('No requests yet').waitFor();
+  await page.evaluate("lab.openFile('worker1', '/home/learner/a.txt')");
+  await page.getByRole('textbox', { name: 'a.txt' }).waitFor();
+  expect(await problemsOf(page), 'the editor in place of a panel').toEqual([]);
   await context.close();
 });

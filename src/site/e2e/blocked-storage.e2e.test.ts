@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { problemsOf } from '../../testing/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/open-site.ts';
 import { en } from '../i18n/en.ts';
 
@@ -34,8 +35,10 @@ test('a lab starts while the browser blocks all storage, and says that a passed 
   await page.locator('[data-action="start"]').click();
   await page.evaluate('lab.ready');
   expect(await page.evaluate('lab.screen("worker1")')).toContain('[learner@worker1 ~]$');
+  await page.getByText(en.inTabNotKept).waitFor();
   const step = page.locator('lesson-step').first();
   await step.locator('[data-action="solve"]').click();
   await step.getByText(en.stepNotKept).waitFor();
+  expect(await problemsOf(page)).toEqual([]);
   await context.close();
 });

@@ -94,7 +94,7 @@ test('a whole class: join, progress, stuck, help, a shared screen, follow, hand 
   await openLesson(ada);
   await ada.evaluate('lab.solve("broker")');
   await ada.locator('lesson-step[data-step="broker"] [data-action="check"]').click();
-  await row('Ada').getByRole('img', { name: '1 / 6' }).waitFor();
+  await row('Ada').getByRole('img', { name: '1 / 7' }).waitFor();
   await openLesson(bo);
   const check = bo.locator('lesson-step[data-step="broker"] [data-action="check"]');
   for (let tries = 0; tries < 2; tries += 1) {

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { problemsOf } from '../../testing/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/open-site.ts';
 import { untilLabIsSaved } from '../../testing/saved-lab.ts';
 
@@ -97,3 +98,87 @@ test('a learner who returns can take the machines of the other tab', async () =>
   await expect.poll(() => tabOf().catch(() => ''), { timeout: 30_000 }).toBe(expected);
   await context.close();
 }, 90_000);
+
+test('a terminal keeps its folder and its background job, and names the program that ended', async () => {
+  const { page, context } = await site.open(`/en/${lesson}/`);
+  const program = 'console.log("started", process.argv[2]); setInterval(() => {}, 1000);';
+  await page.evaluate(`lab.files.write('worker1', '/tmp/wait.js', '${program}')`);
+  const type = (line: string) => page.evaluate(`lab.type('worker1', '${line}\\n')`);
+  const shows = (text: string) =>
+    expect.poll(() => page.evaluate("lab.screen('worker1')"), { timeout: 20_000 }).toContain(text);
+  const prints = (command: string, stdout: string) =>
+    expect
+      .poll(() => page.evaluate(`lab.exec('${command}')`), { timeout: 20_000 })
+      .toMatchObject({ stdout });
+  await type('cd /tmp; node wait.js behind > job.log &');
+  await prints('cat /tmp/job.log', 'started behind\n');
+  await type('node wait.js front');
+  await shows('started front');
+  for (const starts of [2, 3]) {
+    await untilLabIsSaved(page);
+    await page.reload();
+    await prints('cat /tmp/job.log', 'started behind\n'.repeat(starts));
+  }
+  await shows('This program ended with the page: node wait.js front');
+  await type('echo $PWD has $(pgrep -f wait.js | wc -l)');
+  await shows('/tmp has 1');
+  await context.close();
+}, 90_000);
+
+test('a lab that was left during its setup is prepared again', async () => {
+  const { page, context } = await site.open('about:blank', { serviceWorkers: 'block' });
+  // The setup's first tool never loads.
+  await context.route(/kafka-storage[^/]*\.js/, () => undefined);
+  await page.goto(`${site.origin}/en/${lesson}/`);
+  await page.getByRole('button', { name: 'Start lab' }).click();
+  await page.getByRole('tab', { name: 'Setup' }).waitFor();
+  await untilLabIsSaved(page);
+  expect(await page.evaluate('lab.isRunning')).toBe(false);
+  await page.goto('about:blank');
+  await context.unrouteAll();
+  await page.goBack();
+  const formatted = "lab.exec('ls /tmp/kraft-combined-logs/meta.properties')";
+  expect(await page.evaluate(formatted)).toMatchObject({ exitCode: 0 });
+  await context.close();
+});
+
+test('the lab keeps running if a WebContainer cannot be reached', async () => {
+  const { page, context } = await site.open(`/en/${lesson}/`);
+  await context.route('https://stackblitz.com/**', (route) => route.abort());
+  await page.evaluate("lab.type('worker1', 'same=shell\\n')");
+  await page.getByRole('button', { name: 'Options' }).click();
+  await page.getByRole('radio', { name: 'in a WebContainer' }).click();
+  await page.getByText('The lab keeps running in this tab.').waitFor();
+  expect(await page.getByRole('radio', { name: 'in this tab' }).isChecked()).toBe(true);
+  await page.evaluate("lab.type('worker1', 'echo same $same\\n')");
+  await page.waitForFunction("lab.screen('worker1').includes('same shell')");
+  await context.close();
+});
+
+test('a page from before an update asks for one reload', async () => {
+  const { page, context } = await site.open(`/en/${lesson}/`, { serviceWorkers: 'block' });
+  const reload = page.getByRole('button', { name: 'Reload' });
+  await context.route('**/_astro/**', (route) => route.fulfill({ status: 404 }));
+  await page.getByRole('button', { name: 'Start lab' }).click();
+  await reload.waitFor();
+  expect(await problemsOf(page)).toEqual([]);
+  await context.unrouteAll();
+  await Promise.all([page.waitForEvent('load'), reload.click()]);
+  await page.evaluate('lab.start()');
+  expect(await reload.isVisible()).toBe(false);
+  await context.close();
+});
+
+test('for Firefox the page creates the workers, and ends them with the machines', async () => {
+  const { page, context } = await site.open(`/en/${lesson}/`, { userAgent: 'Firefox/153.0' });
+  await page.evaluate(`window.alive = new Set(); window.Worker = class extends Worker {
+    constructor(...all) { super(...all); alive.add(this); }
+    terminate() { super.terminate(); alive.delete(this); }
+  }`);
+  const killed = `lab.exec('node -e "setInterval(() => {}, 9)" & kill -9 $!; wait $!')`;
+  expect(await page.evaluate(killed)).toMatchObject({ exitCode: 137 });
+  expect(await page.evaluate('(window.before = [...alive]).length')).toBeGreaterThan(1);
+  await page.evaluate('lab.reset()');
+  expect(await page.evaluate('before.filter((worker) => alive.has(worker)).length')).toBe(0);
+  await context.close();
+});

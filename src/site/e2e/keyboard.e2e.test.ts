@@ -111,9 +111,20 @@ test('the lab is used by keyboard alone', { timeout: 120_000 }, async () => {
   await page.keyboard.type('clear; vi notes.txt\n');
   const editor = page.getByRole('textbox', { name: 'worker1:/home/learner/notes.txt' });
   await untilFocused(editor);
+  await expect.poll(() => screen('worker1')).toContain('notes.txt is open in the editor.');
   await page.keyboard.type('kept');
   await page.keyboard.press('Control+s');
   const saved = "lab.exec('cat ~/notes.txt').then(({ stdout }) => stdout)";
   await expect.poll(() => page.evaluate(saved)).toBe('kept');
+
+  await leave(page, button('Options'), 'Shift+Tab');
+  await page.keyboard.press('Enter');
+  await untilFocused(page.getByRole('radio', { name: 'in this tab' }));
+  await go(page, button('Reset lab'));
+  await page.keyboard.press('Escape');
+  await untilFocused(button('Options'));
+  await press(button('Preview'), 'Shift+Tab');
+  await page.getByText('No server responds').waitFor();
+  await go(page, button('Own window'));
   await context.close();
 });

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { problemsOf } from '../../testing/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/open-site.ts';
 
 /** A newcomer uses only what the pages show. */
@@ -23,6 +24,7 @@ test('a newcomer writes and reads the first record on the start page', minute, a
   await page.keyboard.press('Enter');
   await read.getByText('and again').waitFor();
   expect(errors).toEqual([]);
+  expect(await problemsOf(page)).toEqual([]);
   await page.getByRole('link', { name: 'Your first message' }).first().click();
   await page.getByRole('heading', { name: 'Your first message' }).waitFor();
   await context.close();

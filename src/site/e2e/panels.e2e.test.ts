@@ -168,7 +168,7 @@ describe('the cluster panel of three nodes', () => {
     const leader = await leaderMachine(opened);
     const cut = ['worker1', 'worker2', 'worker3'].find((machine) => machine !== leader) ?? '';
     await pane(opened)
-      .getByRole('button', { name: `Cut ${cut} off from all others` })
+      .getByRole('button', { name: `Cut off ${cut} from all others` })
       .click();
     await pane(opened).getByText(`lab cut ${cut}`).waitFor();
     expect(await page.evaluate('lab.network.faults()')).toHaveLength(4);

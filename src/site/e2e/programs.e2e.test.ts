@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { problemsOf } from '../../testing/axe-problems.ts';
 import { type OpenPage, openSite, type SiteUnderTest } from '../../testing/open-site.ts';
 
 let site: SiteUnderTest;
@@ -28,6 +29,7 @@ describe('a program in the editor, with the network off', () => {
     const mark = page.locator('.cm-lintRange-error');
     await mark.waitFor();
     expect(await mark.textContent()).toBe('wrong');
+    expect(await problemsOf(page)).toEqual([]);
     for (const _ of 'const wrong: number = "text";') await page.keyboard.press('Backspace');
     await mark.waitFor({ state: 'detached' });
   });
@@ -36,10 +38,11 @@ describe('a program in the editor, with the network off', () => {
     await exec(
       'for t in inputTopic outputTopic; do kafka-topics.sh --bootstrap-server worker1:9092 --create --topic $t; done',
     );
-    await page.getByRole('button', { name: 'Topology' }).click();
+    await page.getByRole('button', { name: 'Topology' }).press('Enter');
     await programButton('Run').click();
     await produce('first');
     await storeShows('first');
+    expect(await problemsOf(page)).toEqual([]);
     expect(await page.locator('.topology-edge text').allTextContents()).toContain('1');
     await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+Home');
     await page.keyboard.type('// edited\n');

@@ -58,6 +58,7 @@ export const en = {
   labFailed: 'The lab did not start: {reason}',
   tryAgain: 'Try again',
   inTab: 'Runs in this tab. Your work is kept.',
+  inTabNotKept: 'Runs in this tab. Your work ends with this page.',
   webcontainer: 'Runs in a WebContainer. It ends with this page.',
   providerInTab: 'in this tab, also offline',
   providerWebcontainer: 'in a WebContainer, with the real Node.js (needs internet)',
@@ -89,6 +90,8 @@ export const en = {
   screenReader: 'Screen-reader mode in terminals',
   provider: 'Where the lab runs',
   providerRestart: 'The lab restarts when this changes.',
+  providerTesting: 'Testing the connection …',
+  providerRefused: 'The lab keeps running in this tab. {reason}',
   reset: 'Reset lab',
   resetConfirm:
     'Reset the lab? This deletes its files and topics, and your progress in this lesson.',
@@ -117,6 +120,10 @@ export const en = {
   takeOther: 'Take the machines of {when} instead',
   goOn: 'Continue',
   endedWithPage: '(The page was closed here. Programs in the background run again.)',
+  programEndedWithPage:
+    '(This program ended with the page: {running}\nStart it again if the next step needs it.)',
+  updated: 'The course was updated. Reload this page once, so that everything in the lab works.',
+  reload: 'Reload',
   stepNotKept:
     'This browser cannot save the step, because its storage is full or blocked. The step counts until you close this tab.',
   notKept: 'This browser cannot keep your machines: {reason} They end when you leave this page.',

@@ -36,7 +36,7 @@ export const panelEn = {
   killMachine: 'Kill Kafka on {machine} (SIGKILL)',
   stopMachine: 'Stop Kafka on {machine} (SIGTERM)',
   startMachine: 'Start Kafka on {machine} with its last configuration',
-  cutMachine: 'Cut {machine} off from all others',
+  cutMachine: 'Cut off {machine} from all others',
   healMachine: 'Heal all links of {machine}',
   neverRan: 'Start Kafka once in a terminal. Then you can start it from here.',
   isLeader: 'leader',

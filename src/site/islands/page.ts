@@ -1,5 +1,6 @@
 import { readClassToken } from '../classroom/class-token.ts';
 import { keepForOffline } from './offline.ts';
+import { watchForUpdate } from './update-notice.ts';
 
 const root = document.documentElement;
 
@@ -21,4 +22,5 @@ function isDark(): boolean {
 }
 
 keepForOffline();
+watchForUpdate();
 if (readClassToken() !== undefined) void import('../classroom/learner.ts');

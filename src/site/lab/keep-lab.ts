@@ -2,15 +2,16 @@ import type { KeepingState, Sandbox } from '../../runtime/provider.ts';
 import type { Strings } from '../i18n/en.ts';
 import { fill } from '../i18n/strings.ts';
 import { endWithPage } from './end-with-page.ts';
-import { keepScreens } from './kept-screens.ts';
+import { type KeptScreens, keepScreens } from './kept-screens.ts';
 import { showNote } from './lab-note.ts';
 
 interface KeptLab {
   readonly slot: () => string;
   readonly work: HTMLElement;
   readonly text: Strings;
+  readonly setStatus: (status: string) => void;
   readonly sandbox: () => Sandbox | undefined;
-  readonly screens: () => Readonly<Record<string, string>>;
+  readonly screens: () => KeptScreens;
 }
 
 /** The longest time in milliseconds that a click on a link waits until the machines are saved. */
@@ -34,7 +35,7 @@ export class LabKeeping {
   }
 
   watch(sandbox: Sandbox): void {
-    this.#isLost = false;
+    this.#isLost = sandbox.kind === 'webcontainer';
     sandbox.onKeeping((state) => this.#say(state));
   }
 
@@ -42,6 +43,7 @@ export class LabKeeping {
     const { work, text } = this.#lab;
     if (state.kind === 'failed') {
       this.#isLost = true;
+      this.#lab.setStatus(text.inTabNotKept);
       showNote(work, fill(text.notKept, { reason: state.reason }));
       return;
     }

@@ -1,14 +1,22 @@
-/** The text of a lab's terminals, by terminal id. */
-export type KeptScreens = Readonly<Record<string, string>>;
+export interface KeptScreen {
+  readonly text: string;
+  /** The shell's working directory, or ''. */
+  readonly folder: string;
+  /** The command in the foreground, or ''. */
+  readonly running: string;
+}
+
+/** A lab's terminals, by terminal id. */
+export type KeptScreens = Readonly<Record<string, KeptScreen>>;
 
 const charactersMax = 20_000;
-const keyOf = (slot: string) => `screens:${slot}`;
+const keyOf = (slot: string) => `terminals:${slot}`;
 
 /** Stores the last lines of each terminal. Synchronous, because the page may be closing. */
 export function keepScreens(slot: string, screens: KeptScreens): void {
-  const ends = Object.entries(screens).map(([id, text]) => [
+  const ends = Object.entries(screens).map(([id, screen]) => [
     id,
-    text.trimEnd().slice(-charactersMax),
+    { ...screen, text: screen.text.slice(-charactersMax) },
   ]);
   try {
     localStorage.setItem(keyOf(slot), JSON.stringify(Object.fromEntries(ends)));

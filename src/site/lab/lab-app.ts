@@ -29,6 +29,7 @@ import type {
   TerminalCommand,
 } from './running-lab.ts';
 import { statusText } from './status.ts';
+import { readFlag, storeFlag } from './stored-flag.ts';
 import { type ShownCommand, TerminalTabs } from './terminal-tabs.ts';
 
 /** Starts the machines and opens their terminals. Rejects if no provider is available. */
@@ -73,6 +74,7 @@ class LabApp implements RunningLab {
       slot: () => this.#slot.id,
       work: this.#work,
       text: context.text,
+      setStatus,
       sandbox: () => this.#sandbox,
       screens: () => this.terminals.screens(),
     });
@@ -98,9 +100,13 @@ class LabApp implements RunningLab {
       gateway: classGateway(),
       onProgress: (step) => setStatus(`${text.starting}: ${step}`),
     };
+    // Machines whose page was left during the lesson's start commands are only half prepared.
+    const unprepared = `unprepared:${this.#slot.id}`;
+    if (readFlag(unprepared)) await forgetSlot(this.#slot.id);
     const sandbox = await bootSandbox(lesson.lab.runtime, options);
     this.#sandbox = sandbox;
     const { restored } = sandbox;
+    storeFlag(unprepared, restored === undefined);
     const isBack = restored !== undefined && restoration.kind === 'current';
     this.#passed = new Set(isBack ? Object.keys(restoration.progress.passedAtMs) : []);
     setStatus(statusText(sandbox, text));
@@ -109,6 +115,7 @@ class LabApp implements RunningLab {
     this.#work.hidden = false;
     await this.terminals.attach(sandbox, restored ? takeScreens(this.#slot.id) : {});
     if (restored === undefined) await this.#prepare();
+    storeFlag(unprepared, false);
     // Not earlier: while the lab is prepared, its output is shown, and typed keys would be lost.
     this.terminals.enter(this.#firstMachine);
     this.#keeper = new FileKeeper(sandbox, (file) => this.#keepFile(file));
@@ -153,6 +160,7 @@ class LabApp implements RunningLab {
     if (commands.length === 0) return;
     try {
       await this.#runAll(commands, { tab: 'setup' });
+      await this.sandbox.keepNow();
     } catch (error) {
       showNote(this.#work, error instanceof Error ? error.message : String(error));
     }
@@ -220,6 +228,8 @@ class LabApp implements RunningLab {
 
   async openFile(machine: string, path: string): Promise<void> {
     document.dispatchEvent(new CustomEvent('lab:reveal'));
+    // A small screen has no room for the editor beside a panel.
+    if (matchMedia('(max-width: 63.99rem)').matches) await this.#panels.detach();
     this.#editor ??= this.#loadEditor();
     const editor = await this.#editor;
     await editor.open(machine, path);
@@ -254,6 +264,7 @@ class LabApp implements RunningLab {
 
   /** Starts the machines again with the learner's work, for example with another provider. */
   async restart(): Promise<void> {
+    await this.sandbox.keepNow();
     await this.#stop();
     await this.boot();
   }

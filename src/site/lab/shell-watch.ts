@@ -12,6 +12,8 @@ export class ShellWatch extends EventTarget {
   /** The command that runs, or ran last. */
   command = '';
   status = 0;
+  /** The working directory after the last command. Empty before the first one. */
+  folder = '';
   /** The terminal's own shell. Others run inside it, such as over `ssh`. */
   #shell: string | undefined;
   /** The last keys did not end a line. They may have come before the prompt. */
@@ -23,6 +25,7 @@ export class ShellWatch extends EventTarget {
   }
 
   end(): void {
+    this.folder = '';
     this.#change('ended');
   }
 
@@ -34,9 +37,11 @@ export class ShellWatch extends EventTarget {
     if (shell !== this.#shell) return true;
     if (kind === 'A') this.#change(this.#isTypedAhead ? 'typing' : 'prompt');
     else if (kind === 'P') this.#change('typing');
-    else if (kind === 'D') this.status = Number(rest[0]);
-    else if (kind === 'C') {
-      this.command = decodeURIComponent(rest.at(-1)?.replace('cmdline_url=', '') ?? '');
+    else if (kind === 'D') {
+      this.status = Number(rest[0]);
+      this.folder = lastValueOf(rest);
+    } else if (kind === 'C') {
+      this.command = lastValueOf(rest);
       this.#change('running');
     }
     return true;
@@ -53,4 +58,8 @@ export class ShellWatch extends EventTarget {
     this.state = state;
     this.dispatchEvent(new Event('change'));
   }
+}
+
+function lastValueOf(parts: readonly string[]): string {
+  return decodeURIComponent(parts.at(-1)?.split('=')[1] ?? '');
 }

@@ -1,4 +1,4 @@
-/** Returns whether the learner has switched something on, in this browser. */
+/** Returns whether a flag is set in this browser. */
 export function readFlag(name: string): boolean {
   try {
     return localStorage.getItem(name) === 'true';
@@ -9,7 +9,8 @@ export function readFlag(name: string): boolean {
 
 export function storeFlag(name: string, isOn: boolean): void {
   try {
-    localStorage.setItem(name, String(isOn));
+    if (isOn) localStorage.setItem(name, 'true');
+    else localStorage.removeItem(name);
   } catch {
     // Without storage the choice holds for this page.
   }

@@ -99,9 +99,9 @@ export class TerminalTabs implements LabTerminals {
     if (matchMedia('(pointer: coarse)').matches) await this.#addKeys();
   }
 
-  /** Returns the text of every terminal, by id. */
+  /** Returns the state of every terminal, by id. */
   screens(): KeptScreens {
-    return Object.fromEntries([...this.#tabs].map(([id, { view }]) => [id, view.screen()]));
+    return Object.fromEntries([...this.#tabs].map(([id, { view }]) => [id, view.toKept()]));
   }
 
   detach(): void {
@@ -194,9 +194,7 @@ export class TerminalTabs implements LabTerminals {
     const label = fill(text.terminalLabel, { machine });
     const view = this.#add({ id, machine, name: id.replace('-', ' · '), label });
     const kept = this.#kept[id];
-    if (kept !== undefined) {
-      view.print(`${kept.replaceAll('\n', '\r\n')}\r\n\u001b[3m${text.endedWithPage}\u001b[0m\r\n`);
-    }
+    if (kept !== undefined) view.continueFrom(kept);
     view.onRestart = () => void this.#runShell(view, machine);
     view.onRestart();
     return id;

@@ -3,6 +3,8 @@ import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { Sandbox, SandboxProcess } from '../../runtime/provider.ts';
 import type { Strings } from '../i18n/en.ts';
+import { fill } from '../i18n/strings.ts';
+import type { KeptScreen } from './kept-screens.ts';
 import { ShellWatch } from './shell-watch.ts';
 import type { TerminalPicture } from './terminal-picture.ts';
 import { terminalTheme } from './terminal-theme.ts';
@@ -94,7 +96,12 @@ export class TerminalView {
   async run(sandbox: Sandbox, { machine, command, shown = '' }: TerminalProcess): Promise<number> {
     this.#shown = shown;
     const { cols: columns, rows } = this.#terminal;
-    const process = await sandbox.spawn(machine, command, { terminal: { columns, rows } });
+    const { folder } = this.shell;
+    const place = folder === '' ? {} : { cwd: folder };
+    const process = await sandbox.spawn(machine, command, {
+      terminal: { columns, rows },
+      ...place,
+    });
     this.#process = process;
     await this.#pump(process.output);
     const code = await process.exit;
@@ -126,6 +133,20 @@ export class TerminalView {
 
   screen(): string {
     return this.#textFrom(0);
+  }
+
+  /** Returns what the terminal needs to continue on another page. */
+  toKept(): KeptScreen {
+    const { folder, state, command } = this.shell;
+    return { text: this.screen(), folder, running: state === 'running' ? command : '' };
+  }
+
+  /** Shows the screen of an earlier page and names the program that ended with it. Call it before `runShell`. */
+  continueFrom({ text, folder, running }: KeptScreen): void {
+    const { endedWithPage, programEndedWithPage } = this.#options.text;
+    const note = running === '' ? endedWithPage : fill(programEndedWithPage, { running });
+    this.print(`${text}\n\u001b[3m${note}\u001b[0m\n`.replaceAll('\n', '\r\n'));
+    this.shell.folder = folder;
   }
 
   /** Returns the visible part with its colours. */
