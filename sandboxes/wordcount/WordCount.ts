@@ -14,6 +14,9 @@ console.log(topology.describe().toString());
 const streams = new KafkaStreams(topology, {
   'application.id': 'streams-wordcount',
   'bootstrap.servers': process.env['BOOTSTRAP_SERVERS'] ?? 'worker1:9092',
+  // After a crash or a reload of the page, Kafka waits this long for the old program.
+  'consumer.session.timeout.ms': 6000,
+  'consumer.heartbeat.interval.ms': 1000,
   'default.key.serde': Serdes.String(),
   'default.value.serde': Serdes.String(),
   'statestore.cache.max.bytes': 0,

@@ -227,7 +227,7 @@ function toProbe(check: z.infer<typeof checkSchema>, context: ProbeContext): Pro
   const { machine, withinMs, ...named } = check;
   const [[name, parameters] = []] = Object.entries(named);
   const probe = probeOf(name as CheckName, parameters as never, context);
-  return { ...probe, machine, withinMs };
+  return { ...probe, machine, withinMs: withinMs ?? probe.withinMs };
 }
 
 function isProbe(check: z.infer<typeof checkSchema>): check is Probe {

@@ -22,6 +22,8 @@ export type Expectation = z.infer<typeof expectationSchema>;
 export interface Probe {
   readonly exec: string;
   readonly expect: Expectation;
+  /** How long the check is repeated, unless the lesson sets a time. */
+  readonly withinMs?: number;
 }
 
 /** The facts about a lesson that named checks use. */
@@ -110,11 +112,15 @@ const probes: { readonly [N in CheckName]: (of: Parameters<N>, lab: ProbeContext
       // `timeout` is needed: if a program keeps writing to the topic, the consumer's own timeout never fires.
       `timeout 9 kafka-console-consumer.sh --bootstrap-server ${lab.bootstrapServers} --topic ${topic}`,
       '--from-beginning --timeout-ms 2000 --property print.key=true',
+      // The learner creates the topic, not the check.
+      '--consumer-property allow.auto.create.topics=false',
       values === 'text'
         ? ''
         : '--property value.deserializer=org.apache.kafka.common.serialization.LongDeserializer',
     ].join(' '),
     expect: { match },
+    // A program that has just started again writes only after its group has dropped the old member.
+    withinMs: 12_000,
   }),
   committed: ({ group, topic, atLeast }, lab) => ({
     exec: `kafka-consumer-groups.sh --bootstrap-server ${lab.bootstrapServers} --describe --group ${group}`,

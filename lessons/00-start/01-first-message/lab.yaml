@@ -54,3 +54,11 @@ steps:
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --topic lunch --partitions 3
       - printf 'noodles\nsoup\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic lunch
+  incident:
+    checks:
+      arrived:
+        exec: for log in /tmp/kraft-combined-logs/lunch-?/*.log; do kafka-dump-log.sh --print-data-log --files $log; done | grep -o 'payload.*'
+        expect: {match: 'dumplings$'}
+    solution:
+      - sed -i s/lnuch/lunch/ ~/order.sh
+      - bash ~/order.sh

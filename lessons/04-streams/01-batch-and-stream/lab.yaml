@@ -5,6 +5,8 @@ start:
   - kafka-storage.sh format --ignore-formatted -t $(kafka-storage.sh random-uuid) -c $KAFKA_HOME/config/kraft/server.properties
   - kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties --override group.initial.rebalance.delay.ms=0
   - for topic in visits page-views unique-visitors; do kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic $topic; done
+  # The first request for a group creates __consumer_offsets. On a slow computer, the lesson's first consumer would time out meanwhile.
+  - kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group visits > /dev/null 2>&1 || true
 predictions:
   again:
     measure: {check: again, number: 'total of (\d+)'}

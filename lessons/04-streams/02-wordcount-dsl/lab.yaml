@@ -48,6 +48,7 @@ steps:
       once:
         exec: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic outputTopic --from-beginning --timeout-ms 2000 --property print.key=true --property value.deserializer=org.apache.kafka.common.serialization.LongDeserializer | awk '$1 == "patience" {printf "%s ", $2}'
         expect: {match: '^3 $'}
+        withinMs: 12000
     solution:
       - sed -i "/statestore.cache.max.bytes/d" ~/wordcount/WordCount.ts
       - pkill -f WordCount; node ~/wordcount/WordCount.ts > ~/wordcount/output.txt 2>&1 &

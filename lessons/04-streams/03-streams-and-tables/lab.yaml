@@ -25,7 +25,7 @@ steps:
       table:
         exec: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic city-customers --from-beginning --timeout-ms 2000 --property print.key=true | grep ^paris | tail -n 1
         expect: {match: '^paris\t1 customers$'}
-        withinMs: 6000
+        withinMs: 12000
     solution:
       - echo ann,rome | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic customers --property parse.key=true --property key.separator=,
       - sleep 2
@@ -41,7 +41,7 @@ steps:
       gone:
         exec: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic city-customers --from-beginning --timeout-ms 2000 --property print.key=true | grep ^paris | tail -n 1
         expect: {match: '^paris\t0 customers$'}
-        withinMs: 6000
+        withinMs: 12000
       nowhere:
         exec: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic customers --from-beginning --timeout-ms 2000 --property print.key=true | grep ^bob | tail -n 1
         expect: {match: '^bob\tnull$'}

@@ -21,6 +21,7 @@ steps:
       repeated:
         exec: timeout 9 kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic outputTopic --from-beginning --timeout-ms 2000 --property print.key=true --property value.deserializer=org.apache.kafka.common.serialization.LongDeserializer | awk '$1 == "tick" && $2 == 1' | grep -c tick
         expect: {sum: '^(\d+)', atLeast: 3}
+        withinMs: 12000
     solution:
       - sed -i 's/PunctuationType\.STREAM_TIME/PunctuationType.WALL_CLOCK_TIME/' ~/wordcount/WordCountProcessor.ts
       - pkill -f WordCount; node ~/wordcount/WordCountProcessor.ts > ~/wordcount/output.txt 2>&1 &
@@ -41,14 +42,16 @@ steps:
       empty:
         exec: kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group word-counter --state
         expect: {match: '^word-counter\b.*\bEmpty\b'}
+        withinMs: 12000
     solution:
       - pkill -INT -f WordCount
       - sleep 2
   task:
     checks:
       frequent:
-        exec: timeout 9 kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic frequent --from-beginning --timeout-ms 2000 --property print.key=true | awk '$2 + 0 < 3 {rare += 1} 3 <= $2 + 0 {frequent += 1} END {print frequent + 0 " frequent, " rare + 0 " rare"}'
+        exec: timeout 9 kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic frequent --from-beginning --consumer-property allow.auto.create.topics=false --timeout-ms 2000 --property print.key=true | awk '$2 + 0 < 3 {rare += 1} 3 <= $2 + 0 {frequent += 1} END {print frequent + 0 " frequent, " rare + 0 " rare"}'
         expect: {match: '^[1-9]\d* frequent, 0 rare$'}
+        withinMs: 12000
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic frequent
       - "sed -i \"s/  context.forward(/  if (3 <= value) context.forward(/; s/'reportTopic'/'frequent'/\" ~/wordcount/WordCountProcessor.ts"

@@ -44,9 +44,9 @@ steps:
   task:
     checks:
       once:
-        exec: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic receipts --from-beginning --timeout-ms 2000 --property print.key=true | awk '{seen[$1 $2] += 1; if (1 < seen[$1 $2]) repeated += 1; else results += 1} END {print results + 0 " results, " repeated + 0 " repeated"}'
+        exec: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic receipts --from-beginning --consumer-property allow.auto.create.topics=false --timeout-ms 2000 --property print.key=true | awk '{seen[$1 $2] += 1; if (1 < seen[$1 $2]) repeated += 1; else results += 1} END {print results + 0 " results, " repeated + 0 " repeated"}'
         expect: {match: '^[1-9]\d* results, 0 repeated$'}
-        withinMs: 6000
+        withinMs: 12000
       three:
         contents: {topic: receipts, match: '^\d\d:\d\d cake\t3 sold$'}
     solution:

@@ -52,7 +52,7 @@ steps:
       complete:
         contents: {topic: recounted, match: '^red\t4 times$'}
       both:
-        exec: kafka-consumer-groups.sh --bootstrap-server worker1:9092 --list | wc -l
+        exec: kafka-consumer-groups.sh --bootstrap-server worker1:9092 --list | grep -vc ^console-consumer
         expect: {sum: '(\d+)', atLeast: 2}
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic recounted --partitions 2

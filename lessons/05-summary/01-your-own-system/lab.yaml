@@ -18,6 +18,7 @@ start:
     machine: worker3
   - run: until [ $(kafka-broker-api-versions.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 | grep -c '(id:') = 3 ]; do sleep 1; done
     timeoutMs: 90000
+  - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic reports --partitions 1 --replication-factor 3 --config max.message.bytes=1000
 predictions:
   pause:
     measure: {cluster: pause}
@@ -75,3 +76,10 @@ steps:
       - run: kafka-producer-perf-test.sh --topic orders --num-records 30000 --payload-file ~/shop/orders.txt --throughput 1500 --producer-props bootstrap.servers=worker1:9092,worker2:9092,worker3:9092 acks=all & sleep 6; lab kill worker2; sleep 12; lab start worker2; wait %1
         timeoutMs: 180000
       - run: sleep 10
+  incident:
+    checks:
+      arrived:
+        contents: {topic: reports, match: '\treceipts 1 2 .* 500$'}
+    solution:
+      - kafka-configs.sh --bootstrap-server worker1:9092 --alter --topic reports --delete-config max.message.bytes
+      - sleep 1; bash ~/shop/close-day.sh

@@ -18,6 +18,7 @@ public class Counter {
         .to("colour-counts");
 
     Properties settings = Application.settings("counter");
+    settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 500);
     settings.put(StreamsConfig.consumerPrefix(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG), 6000);
     Application.run(builder.build(), settings);
   }

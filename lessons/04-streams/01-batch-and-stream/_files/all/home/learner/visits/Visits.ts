@@ -24,6 +24,9 @@ visits
 const streams = new KafkaStreams(builder.build(), {
   'application.id': 'visits',
   'bootstrap.servers': process.env['BOOTSTRAP_SERVERS'] ?? 'worker1:9092',
+  // After a crash or a reload of the page, Kafka waits this long for the old program.
+  'consumer.session.timeout.ms': 6000,
+  'consumer.heartbeat.interval.ms': 1000,
   'default.key.serde': Serdes.String(),
   'default.value.serde': Serdes.String(),
   'statestore.cache.max.bytes': 0,

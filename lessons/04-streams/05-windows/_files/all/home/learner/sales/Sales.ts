@@ -28,6 +28,9 @@ builder
 const streams = new KafkaStreams(builder.build(), {
   'application.id': 'sales',
   'bootstrap.servers': process.env['BOOTSTRAP_SERVERS'] ?? 'worker1:9092',
+  // After a crash or a reload of the page, Kafka waits this long for the old program.
+  'consumer.session.timeout.ms': 6000,
+  'consumer.heartbeat.interval.ms': 1000,
   'default.key.serde': text,
   'default.value.serde': text,
   // The time of a record is the time of its sale, not the time at which it was sent.
