@@ -1,43 +1,38 @@
 // `npm run lessons:check [-- [--text] WORDS…]` checks the steps of all lessons in real Chromium, in
 // the lesson's order. Each check must fail before the step's solution has run, and pass afterwards.
-// WORDS select lessons by URL, for example `en` or `01-first`. With `--text`, the commands from the
-// lesson's text run instead of the solution, with a reader's pauses. With `--leave`, the page is
+// WORDS select lessons by URL, for example `en` or `01-first`. With `--text`, a reader clicks the
+// commands of the text instead. `--screenshots` saves pictures. With `--leave`, the page is
 // left before each step: by a reload, a change of the language, back and forward, and a closed tab.
 // `--firefox` uses the system's Firefox, also with `--leave`. `--class` sends the pages with the
 // security policy of a class.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parse } from 'yaml';
+import { problemsOf } from '../src/testing/axe-problems.ts';
 import { launchChromium } from '../src/testing/chromium.ts';
 import { launchFirefox } from '../src/testing/firefox.ts';
-import { doWithInterruptions } from '../src/testing/interrupted-lesson.ts';
+import { doWithInterruptions, terminalEnds } from '../src/testing/interrupted-lesson.ts';
 import { chromiumAdvice, getChromium } from './find-chromium.mjs';
-import { buildSandboxesIfNeeded, buildSiteIfNeeded, fail, root } from './lib.mjs';
+import { desktop, takePictures } from './lesson-pictures.mjs';
+import { readStep } from './lesson-reader.mjs';
+import { buildSandboxesIfNeeded, buildSiteIfNeeded, fail } from './lib.mjs';
 import { createSiteServer } from './site-server.mjs';
 
 const stepDeadlineMs = 300_000;
-/**
- * The time that a reader needs for a command. After a failure, the text asks the reader to wait ten
- * seconds.
- */
-const readingMs = 2_500;
-const patienceMs = 12_000;
-const commandDeadlineMs = 150_000;
-/** Stops console tools, which do not end by themselves. */
-const stopConsoleTools = "kill -INT $(jps | awk '/Console/ {print $1}')";
-/** Also stops the learner's programs. */
-const stopAll = `${stopConsoleTools}; pkill -f '^node .*\\.ts$'`;
+const hasPictures = process.argv.includes('--screenshots');
 const isText = process.argv.includes('--text');
 const isLeft = process.argv.includes('--leave');
 const isFirefox = process.argv.includes('--firefox');
 const classServers = process.argv.includes('--class') ? () => [] : undefined;
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 
+if (isFirefox && (isText || hasPictures)) fail('--text and --screenshots need Chromium.');
 if (!isFirefox && getChromium() === undefined) fail(chromiumAdvice);
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();
 const server = createSiteServer({ classServers }).listen(0, '127.0.0.1');
 await new Promise((resolve) => server.once('listening', resolve));
+// Without these files, pages do not store the whole course for offline use in each new profile.
+server.prependListener('request', (request) => {
+  if (['/prefetch.json', '/offline.js'].includes(request.url)) request.url = '/missing';
+});
 const origin = `http://localhost:${server.address().port}`;
 const browser = isFirefox ? await launchFirefox() : await launchChromium();
 const lessons = await (await fetch(`${origin}/lessons.json`)).json();
@@ -55,7 +50,7 @@ process.exit(failed === 0 ? 0 : 1);
 /** Checks a lesson in its own browser profile. */
 async function checkLesson(lesson) {
   console.log(lesson.url);
-  const context = await browser.newContext();
+  const context = await browser.newContext({ viewport: desktop });
   const page = await context.newPage();
   const errors = [];
   if (!isFirefox) page.on('pageerror', (error) => errors.push(error.message));
@@ -65,8 +60,12 @@ async function checkLesson(lesson) {
       '(async (from) => { await lab.start(); return performance.now() - from; })(performance.now())',
     );
     console.log(`  lab started in ${Math.round(startMs)} ms`);
-    const reader = { page, folders: new Map(), edited: stepsWithEdits(lesson.id) };
-    for (const step of lesson.steps) report(step.id, await checkStep(reader, step.id));
+    for (const [at, { id }] of lesson.steps.entries()) {
+      const result = await checkStep(page, lesson, id);
+      report(id, result);
+      if (result.problem !== undefined) console.log(await terminalEnds(page));
+      if (hasPictures) await pictureStep(page, lesson, at);
+    }
     for (const error of errors) report('page', { problem: `uncaught: ${error}` });
   } catch (error) {
     report('lesson', { problem: error.message });
@@ -86,75 +85,33 @@ async function leaveLesson(lesson) {
 }
 
 /** Checks a step. Returns the problem, if there is one, and the time that the solution took. */
-async function checkStep(reader, id) {
-  const { page } = reader;
+async function checkStep(page, lesson, id) {
   const startedAtMs = performance.now();
   try {
     const before = await call(page, 'check', id, { isPatient: false });
     if (before.passed) return { problem: `passes before its solution: ${before.found}` };
-    await (isText ? followText(reader, id) : call(page, 'solve', id));
-    const after = await call(page, 'check', id);
-    if (!after.passed) return { problem: `expected: ${after.expected} found: ${after.found}` };
+    const after = await (isText ? readStep(page, lesson.id, id) : solveStep(page, id));
+    if (!after.passed) return { problem: after.found };
     return { durationMs: performance.now() - startedAtMs };
   } catch (error) {
     return { problem: error.message.split('\n')[0] };
   }
 }
 
-/** Returns the steps in which the reader edits a file. Their commands alone do not pass the check. */
-function stepsWithEdits(lessonId) {
-  const { steps } = parse(readFileSync(join(root, 'lessons', lessonId, 'lab.yaml'), 'utf8'));
-  const isEdit = (command) => /^sed -i /.test(command.run ?? command);
-  return new Set(Object.keys(steps).filter((id) => steps[id].solution?.some(isEdit)));
+async function solveStep(page, id) {
+  await call(page, 'solve', id);
+  const { passed, expected, found } = await call(page, 'check', id);
+  return { passed, found: `expected: ${expected} found: ${found}` };
 }
 
-/**
- * Runs the commands in the step's text. A `cd` applies to the rest of the lesson. At the end, waits
- * for commands in further terminals, except the learner's programs: later steps may need them.
- */
-async function followText({ page, folders, edited }, id) {
-  const commands = edited.has(id) ? [] : await commandsIn(page, id);
-  // A task shows no commands, so its solution runs instead.
-  if (commands.length === 0) return call(page, 'solve', id);
-  const beside = [];
-  for (const { machine, isBeside, isInterrupting, run } of commands) {
-    if (isInterrupting) await call(page, 'exec', stopAll, { machine });
-    const line = inFolder(folders, machine, run);
-    const isLasting = isBeside && /^node .*\.ts$/.test(run);
-    // Not in the foreground: then a later `pkill -f` would also match the shell of this command.
-    const command = isLasting ? `${line} > /dev/null 2>&1 &` : line;
-    const ended = call(page, 'exec', command, { machine, timeoutMs: commandDeadlineMs });
-    if (isBeside && !isLasting) beside.push(ended);
-    else await ended;
-    await readOn(run);
-  }
-  for (const { machine } of commands.filter((command) => command.isBeside)) {
-    await call(page, 'exec', stopConsoleTools, { machine });
-  }
-  await Promise.all(beside);
-}
-
-/** Returns the command with the last `cd` on its machine before it. */
-function inFolder(folders, machine, command) {
-  if (/^cd \S+$/.test(command)) folders.set(machine, command);
-  return [folders.get(machine), command].filter(Boolean).join('; ');
-}
-
-function commandsIn(page, id) {
-  return page.$$eval(`[id="${id}"] lab-command`, (elements) =>
-    elements.map((element) => ({
-      machine: element.dataset.machine,
-      isInterrupting: element.dataset.ifBusy === 'interrupt',
-      isBeside: element.dataset.terminal !== '1',
-      run: element.querySelector('code').textContent,
-    })),
+/** Takes light pictures in the middle of a lesson, and dark ones at its end. Runs axe on both. */
+async function pictureStep(page, lesson, at) {
+  const last = lesson.steps.length - 1;
+  if (at !== last && at !== Math.floor(last / 2)) return;
+  await takePictures(page, lesson, lesson.steps[at].id, at === last ? 'dark' : 'light').catch(
+    (error) => report('pictures', { problem: error.message }),
   );
-}
-
-/** Waits between two commands, like a reader. After a failure, the cluster needs more time. */
-function readOn(command) {
-  const isFailure = /^lab (kill|cut|stop|power-cut) /.test(command);
-  return new Promise((resolve) => setTimeout(resolve, isFailure ? patienceMs : readingMs));
+  for (const problem of await problemsOf(page)) report('axe', { problem });
 }
 
 function call(page, method, ...args) {

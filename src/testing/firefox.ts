@@ -127,6 +127,8 @@ export class FirefoxPage {
 
 type Parameters = Readonly<Record<string, unknown>>;
 
+const responseMsMax = 300_000;
+
 class Session {
   readonly #socket: WebSocket;
   readonly #waiting = new Map<number, (response: Response) => void>();
@@ -157,7 +159,10 @@ class Session {
     const id = this.#id;
     const response = new Promise<Response>((resolve) => this.#waiting.set(id, resolve));
     this.#socket.send(JSON.stringify({ id, method, params }));
+    const late = { id, error: 'timed out', message: JSON.stringify(params) };
+    const timer = setTimeout(() => this.#waiting.get(id)?.(late), responseMsMax);
     const { result, error, message } = await response;
+    clearTimeout(timer);
     if (result === undefined) throw new Error(`${method}: ${error}: ${message}`);
     return result;
   }

@@ -75,12 +75,32 @@ export async function doWithInterruptions<Page extends LessonPage>(
       // Waits until the cluster has started again, as a reader does.
       await page.evaluate(`lab.check('${steps[at - 1]?.id}')`);
     }
-    await page.evaluate(`lab.solve('${id}')`);
-    const { passed, found } = await page.evaluate<Check>(`lab.check('${id}')`);
+    const { passed, found } = await page
+      .evaluate<Check>(`lab.solve('${id}').then(() => lab.check('${id}'))`)
+      .catch((error: Error) => ({ passed: false, found: error.message }));
+    if (passed) continue;
     const after = now.map(([name]) => name).join(', ');
-    if (!passed) throw new Error(`${id} fails${after && ` after ${after}`}: ${found}`);
+    throw new Error(
+      `${id} fails${after && ` after ${after}`}: ${found}\n${await terminalEnds(page)}`,
+    );
   }
   await page.close();
+}
+
+/** Returns the last lines of each terminal, for the report of a failed step. */
+export async function terminalEnds(page: Evaluating): Promise<string> {
+  const screens = await page.evaluate<readonly (readonly [string, string])[]>(
+    `[...document.querySelectorAll('.terminals-panel [role="tab"]')]
+      .map(({ id }) => id.slice('tab-'.length)).map((id) => [id, lab.screen(id)])`,
+  );
+  return screens
+    .flatMap(([id, text]) =>
+      text
+        .split('\n')
+        .slice(-15)
+        .map((line) => `        ${id}| ${line}`),
+    )
+    .join('\n');
 }
 
 interface Check {
