@@ -12,7 +12,7 @@ type Listener = (...values: never[]) => void;
 
 export const nodeVersion = 'v22.22.0';
 const brokenPipeExitCode = 141;
-const spinMs = 2_000;
+const endDeadlineMs = 2_000;
 /** Each write that waits takes about 300 bytes of memory. */
 const waitingWritesMax = 1_000_000;
 
@@ -202,8 +202,7 @@ export class NodeProcess extends EventEmitter {
       this.emit('exit', code);
       nodeRuntime().context.exit(Number(this.exitCode));
     }
-    const startMs = performance.now();
-    while (performance.now() - startMs < spinMs);
+    block(endDeadlineMs);
     throw new Error('the kernel does not end this process');
   }
 
@@ -295,6 +294,21 @@ let instance: NodeProcess | undefined;
 export function theProcess(): NodeProcess {
   if (!instance) throw new Error('the process has not started');
   return instance;
+}
+
+/**
+ * Blocks this worker without using the processor. Chromium lets a terminated worker run for 2 s, and
+ * a busy loop would slow down the next program for that time.
+ */
+function block(durationMs: number): void {
+  const endMs = performance.now() + durationMs;
+  try {
+    // Pages without isolation lack SharedArrayBuffer, but WebAssembly still has shared memory.
+    const { buffer } = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });
+    Atomics.wait(new Int32Array(buffer), 0, 0, durationMs);
+  } catch {
+    while (performance.now() < endMs);
+  }
 }
 
 function nowMs(): number {
