@@ -22,7 +22,7 @@ const never = {
 const rooms = {
   broker: [['handlers'], ['replication'], ['metadata'], ['network', 'config']],
   client: [['producer', 'consumer'], ['admin'], ['connection']],
-  streams: [['test-driver'], ['tasks'], ['dsl'], ['topology'], ['state'], ['records']],
+  streams: [['test-driver', 'observer'], ['tasks'], ['dsl'], ['topology'], ['state'], ['records']],
 };
 /** Only these zones choose a host. All others get the ports as parameters. */
 const hostUsers = new Set(['bin', 'site', 'guest', 'runtime']);

@@ -25,7 +25,6 @@ export interface ProgramHostOptions {
    * timers.
    */
   readonly keepAlive?: () => Disposable;
-  readonly stateFolder?: StreamsHost['stateFolder'];
   /** True for a stack frame of the engine. Such frames do not help the program's author. */
   readonly isOwnFrame: (line: string) => boolean;
 }
@@ -49,7 +48,6 @@ export function programHost(options: ProgramHostOptions): StreamsHost {
   return {
     ...ports,
     logger,
-    stateFolder: options.stateFolder,
     print: (line) => void process.stdout.write(`${line}\n`),
     keepAlive,
     onShutdown: (close) => closeOnSignals(process, close),

@@ -129,6 +129,15 @@ export const panelEn = {
   // Topology
   noTopology:
     'No Streams application has run yet. Run the program in the editor, and its topology appears here with the records that pass.',
+  badTopology:
+    'Cannot draw {path}. The file is damaged, or the topology is too large (at most {nodesMax} nodes).',
+  pauseStreams: 'Pause',
+  resumeStreams: 'Resume',
+  stepRecord: 'Step',
+  streamsPaused: 'paused, {count} waiting',
+  internalTopic: 'Internal topic {name}, newest records',
+  recordPartition: 'Partition',
+  recordOffset: 'Offset',
   topologyOf: '{application} on {machines}: {state}',
   topologyDrawing: 'Topology of {application}',
   lastRecord: 'Last record: {record}',

@@ -16,7 +16,6 @@ import {
   LogAndFailExceptionHandler,
 } from './exception-handlers.ts';
 import { StreamsClient } from './kafka-streams.ts';
-import { observeTasks } from './observation.ts';
 import type { StreamsProperties } from './streams-config.ts';
 
 const bootstrap = { 'bootstrap.servers': 'worker1:9092' };
@@ -131,15 +130,6 @@ describe('KafkaStreams against a broker', () => {
     );
     const policy = config?.find(({ name }) => name === 'cleanup.policy');
     expect(policy?.value).toBe('compact');
-    const { edges, stores } = observeTasks(streams.tasks);
-    expect(edges[0]).toMatchObject({ records: 2, last: 'null: hello streams' });
-    expect(stores.map(({ entries }) => entries)).toEqual([
-      [
-        ['hello', '2'],
-        ['kafka', '1'],
-        ['streams', '1'],
-      ],
-    ]);
     await cluster.run(streams.close());
     expect(streams.state()).toBe('NOT_RUNNING');
   });

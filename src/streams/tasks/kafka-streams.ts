@@ -9,6 +9,7 @@ import type { StateFolder } from '../state/state-database.ts';
 import type { StreamPartitioner } from '../topology/processor.ts';
 import { Topology } from '../topology/topology.ts';
 import { GlobalTables } from './global-tables.ts';
+import { countWaitingRecords, Pause } from './pause.ts';
 import { queryStore } from './query-store.ts';
 import { RepartitionPurger } from './repartition-purger.ts';
 import type { StreamTask } from './stream-task.ts';
@@ -63,6 +64,7 @@ export class StreamsClient {
   readonly #runs = new Set<Promise<void>>();
   readonly #held: Disposable[] = [];
   readonly #stateFolder: StateFolder | undefined;
+  readonly #pause = new Pause();
   #threads: StreamThread[] = [];
   #globalTables: GlobalTables | undefined;
   #metadata: StreamsMetadataState | undefined;
@@ -155,6 +157,29 @@ export class StreamsClient {
     this.#stateFolder?.remove();
   }
 
+  /**
+   * Stops processing and punctuating after the records of the current poll. The instance stays in its
+   * group, keeps its tasks and commits.
+   */
+  pause(): void {
+    this.#pause.isOn = true;
+  }
+
+  resume(): void {
+    this.#pause.isOn = false;
+    this.#pause.steps = 0;
+  }
+
+  isPaused(): boolean {
+    return this.#pause.isOn;
+  }
+
+  /** Lets a paused instance process up to `records` waiting records. Java has no such method. */
+  protected step(records: number): void {
+    const pause = this.#pause;
+    if (pause.isOn) pause.steps = Math.min(pause.steps + records, countWaitingRecords(this.tasks));
+  }
+
   /** The tasks of this instance. Together they have the local part of each store. */
   get tasks(): readonly StreamTask[] {
     return this.#threads.flatMap((thread) => thread.tasks);
@@ -227,6 +252,7 @@ export class StreamsClient {
       metadata: this.#metadata,
       stateFolder: this.#stateFolder,
       globalStores: this.#globalTables?.stores ?? new Map(),
+      pause: this.#pause,
       events: {
         onRebalancing: () => this.#onRebalancing(thread),
         onRunning: () => this.#onRunning(thread),

@@ -11,6 +11,7 @@ import { ThreadCache } from '../state/thread-cache.ts';
 import { restoreStores } from './changelog-reader.ts';
 import { taskCountOf } from './internal-topics.ts';
 import { commitFailure, LiveCollector } from './live-collector.ts';
+import { limitWaitingRecords, type Pause } from './pause.ts';
 import { type SourceOffset, StreamTask } from './stream-task.ts';
 import type { StreamsSettings } from './streams-config.ts';
 import type { StreamsHost } from './streams-host.ts';
@@ -38,6 +39,7 @@ export interface ThreadOptions {
   /** The stores of the global tables. `GlobalTables` fills them. */
   readonly globalStores: ReadonlyMap<string, StateStore>;
   readonly stateFolder: StateFolder | undefined;
+  readonly pause: Pause;
   readonly events: ThreadEvents;
 }
 
@@ -68,6 +70,7 @@ export class StreamThread {
   #lock: Promise<unknown> = Promise.resolve();
   #committedAtMs: number;
   #isStopping = false;
+  #wasPaused = false;
   readonly #positionOf = (partition: TopicPartition) => this.#collector.positionOf(partition);
 
   /** Throws ConfigError. */
@@ -139,8 +142,7 @@ export class StreamThread {
         for (const task of this.#tasks) task.addRecords(topic, partition, records);
       }
       if (this.#isRebalancing && this.#options.settings.isExactlyOnce) return;
-      await this.#processAll();
-      for (const task of this.#tasks) task.punctuateSystemTime();
+      await this.#processUnlessPaused();
       this.#collector.check();
       if (!this.#isRebalancing) await this.#commitWhenDue();
     });
@@ -151,11 +153,26 @@ export class StreamThread {
     const { host, settings } = this.#options;
     // There are no commits in these states, so the time of the next one may have passed.
     if (this.#isRebalancing || this.#tasks.length === 0) return settings.pollMs;
+    // Punctuators do not run during a pause, so they stay due.
+    if (this.#options.pause.isOn) return settings.pollMs;
     const nowMs = host.clock.nowMs();
     const toPunctuationMs = this.#tasks.map(
       ({ nextPunctuationMs }) => (nextPunctuationMs ?? Number.POSITIVE_INFINITY) - nowMs,
     );
     return Math.max(0, Math.min(settings.pollMs, this.#toCommitMs(), ...toPunctuationMs));
+  }
+
+  /** A paused thread still polls and commits, so it stays in the group. */
+  async #processUnlessPaused(): Promise<void> {
+    const { pause } = this.#options;
+    if (pause.isOn) pause.takeSteps(this.#tasks);
+    else {
+      await this.#processAll();
+      for (const task of this.#tasks) task.punctuateSystemTime();
+    }
+    if (pause.isOn) limitWaitingRecords(this.#consumer, this.#tasks);
+    else if (this.#wasPaused) this.#consumer.resume(this.#consumer.assignment);
+    this.#wasPaused = pause.isOn;
   }
 
   async #processAll(): Promise<void> {

@@ -1,12 +1,12 @@
 import { Graph, layout } from '@dagrejs/dagre';
-import type { ObservedEdge } from '../../../streams/tasks/observation.ts';
+import type { ObservedEdge } from '../../../streams/observer/observation.ts';
 import type {
   DescribedNode,
   DescribedSubTopology,
 } from '../../../streams/topology/topology-description.ts';
 import type { PanelTexts } from '../../i18n/panel-en.ts';
 import { fill } from '../../i18n/strings.ts';
-import { element } from './dom.ts';
+import { element, setText } from './dom.ts';
 
 export interface DrawnTopology {
   readonly application: string;
@@ -14,6 +14,22 @@ export interface DrawnTopology {
   readonly edges: readonly ObservedEdge[];
 }
 
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+interface DrawnEdge {
+  readonly count: Element;
+  readonly last: Element;
+  readonly title: Element;
+  readonly dot: Element;
+  readonly points: readonly Point[];
+}
+
+/** An edge shows so many characters of its last record. Hovering shows more. */
+const labelCharacters = 18;
+const moveMs = 250;
 const characterWidth = 6.7;
 const nodeHeight = 40;
 const padding = 12;
@@ -22,7 +38,7 @@ const padding = 12;
 export class TopologyDrawing {
   readonly element = element('div', { class: 'topology-drawing', tabindex: '0', role: 'region' });
   readonly #text: PanelTexts;
-  readonly #counts = new Map<string, { readonly count: Element; readonly title: Element }>();
+  readonly #edges = new Map<string, DrawnEdge>();
   #drawn = '';
 
   constructor(text: PanelTexts) {
@@ -33,24 +49,13 @@ export class TopologyDrawing {
     const shape = JSON.stringify([application, subTopologies]);
     if (shape !== this.#drawn) this.#draw(application, subTopologies);
     this.#drawn = shape;
-    const sums = new Map<string, number>();
-    for (const { from, to, records, last } of edges) {
-      const id = edgeId(from, to);
-      sums.set(id, (sums.get(id) ?? 0) + records);
-      const label = this.#counts.get(id);
-      if (label !== undefined && last !== '') {
-        label.title.textContent = fill(this.#text.lastRecord, { record: last });
-      }
+    for (const [id, edge] of this.#edges) {
+      const observed = edges.filter(({ from, to }) => edgeId(nodeId(from), nodeId(to)) === id);
+      const records = observed.reduce((sum, each) => sum + each.records, 0);
+      const record = observed.findLast(({ last }) => last !== '')?.last ?? '';
+      setText(edge.title, record === '' ? '' : fill(this.#text.lastRecord, { record }));
+      showRecords(edge, records, record);
     }
-    for (const [id, records] of sums) this.#setCount(id, String(records));
-  }
-
-  /** A changed number is emphasized for a moment. */
-  #setCount(id: string, records: string): void {
-    const count = this.#counts.get(id)?.count;
-    if (count === undefined || count.textContent === records) return;
-    count.textContent = records;
-    count.animate?.([{ fill: 'var(--accent)' }, {}], { duration: 600 });
   }
 
   #draw(application: string, subTopologies: readonly DescribedSubTopology[]): void {
@@ -58,39 +63,56 @@ export class TopologyDrawing {
     const graph = layOut(subTopologies);
     const { width = 0, height = 0 } = graph.graph();
     const picture = svg('svg', { width, height, viewBox: `0 0 ${width} ${height}` });
-    this.#counts.clear();
+    this.#edges.clear();
     for (const { v: from, w: to } of graph.edges()) picture.append(this.#edge(graph, from, to));
     for (const { nodes } of subTopologies) {
-      for (const node of nodes) picture.append(nodeShape(node, graph.node(node.name)));
+      for (const node of nodes) picture.append(nodeShape(node, graph.node(nodeId(node.name))));
     }
     this.element.setAttribute('aria-label', label);
     this.element.replaceChildren(picture);
   }
 
   #edge(graph: TopologyGraph, from: string, to: string): Element {
-    const { points = [], x = 0, y = 0 } = graph.edge(from, to);
+    const { points = [], x = 0, y = 0, width = 0 } = graph.edge(from, to);
     const path = points.map(pointText).join(' L');
-    const count = svg('text', { x: x + 6, y: y + 4 }, ['0']);
+    const count = svg('tspan', { class: 'topology-count' }, ['0']);
+    const last = svg('tspan', { class: 'topology-detail', dx: 6 });
+    const label = svg('text', { x: x - width / 2, y: y + 4 }, [count, last]);
     const title = svg('title');
-    this.#counts.set(edgeId(from, to), { count, title });
+    const dot = svg('circle', { r: 5 });
+    this.#edges.set(edgeId(from, to), { count, last, title, dot, points });
     const line = svg('path', { d: `M${path}` });
     const wide = svg('path', { d: `M${path}`, class: 'topology-target' });
-    return svg('g', { class: 'topology-edge' }, [title, wide, line, count]);
+    return svg('g', { class: 'topology-edge' }, [title, wide, line, label, dot]);
   }
+}
+
+/** Shows an edge's count and its last record. New records move a dot along the edge. */
+function showRecords(edge: DrawnEdge, records: number, last: string): void {
+  const hasMore = Number(edge.count.textContent) < records;
+  setText(edge.count, String(records));
+  setText(
+    edge.last,
+    last.length <= labelCharacters ? last : `${last.slice(0, labelCharacters - 1)}…`,
+  );
+  if (!hasMore || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+  const frames = edge.points.map(({ x, y }) => ({ translate: `${x}px ${y}px`, opacity: 1 }));
+  edge.dot.animate(frames, { duration: moveMs });
 }
 
 type TopologyGraph = ReturnType<typeof layOut>;
 
 function layOut(subTopologies: readonly DescribedSubTopology[]) {
   const graph = new Graph();
-  graph.setGraph({ rankdir: 'TB', ranksep: 34, nodesep: 24, marginx: 8, marginy: 8 });
+  graph.setGraph({ rankdir: 'TB', ranksep: 16, nodesep: 24, marginx: 8, marginy: 8 });
   for (const { nodes } of subTopologies) {
     for (const node of nodes) {
       const characters = Math.max(node.name.length, detailOf(node).length);
       const width = characters * characterWidth + 2 * padding;
-      graph.setNode(node.name, { width, height: nodeHeight });
+      graph.setNode(nodeId(node.name), { width, height: nodeHeight });
       for (const to of node.successors) {
-        graph.setEdge(node.name, to, { width: 30, height: 14, labelpos: 'r' });
+        const label = { width: (labelCharacters + 3) * characterWidth, height: 14, labelpos: 'r' };
+        graph.setEdge(nodeId(node.name), nodeId(to), label);
       }
     }
   }
@@ -122,8 +144,13 @@ function nodeShape(
   return svg('g', { class: 'topology-node', 'data-kind': node.kind }, [box, name, more]);
 }
 
-function pointText({ x, y }: { readonly x: number; readonly y: number }): string {
+function pointText({ x, y }: Point): string {
   return `${x},${y}`;
+}
+
+/** Adds a prefix, because the layout keeps nodes in plain objects, where `constructor` is taken. */
+function nodeId(name: string): string {
+  return `node:${name}`;
 }
 
 function edgeId(from: string, to: string): string {

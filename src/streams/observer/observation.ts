@@ -1,0 +1,61 @@
+import type { DescribedSubTopology } from '../topology/topology-description.ts';
+
+/**
+ * Applications in a lab write an `Observation` to `<pid>-<number>.json` in this folder. The topology
+ * panel writes its `PanelRequest` to the same path with `requestSuffix`.
+ */
+export const observationFolder = '/tmp/kafka-streams';
+export const requestSuffix = '.request';
+
+/** The most rows that an observation has of a store or a topic. */
+export const shownRowsMax = 50;
+
+/** A running application, for a panel that draws it. */
+export interface Observation {
+  readonly applicationId: string;
+  readonly startedAtMs: number;
+  readonly state: string;
+  readonly isPaused: boolean;
+  /** The records that are fetched and not yet processed. */
+  readonly waitingRecords: number;
+  readonly subTopologies: readonly DescribedSubTopology[];
+  readonly edges: readonly ObservedEdge[];
+  readonly stores: readonly ObservedStore[];
+  readonly topics: readonly ObservedTopic[];
+}
+
+/** The records that have passed from one node to the next, over all tasks of an instance. */
+export interface ObservedEdge {
+  readonly from: string;
+  readonly to: string;
+  readonly records: number;
+  /** The newest record as `key: value`, shortened. */
+  readonly last: string;
+}
+
+export interface ObservedStore {
+  readonly name: string;
+  /** The first entries as key and value. */
+  readonly entries: readonly (readonly [string, string])[];
+  readonly hasMore: boolean;
+}
+
+/** A repartition topic or a changelog, with the newest records of its partitions. */
+export interface ObservedTopic {
+  readonly name: string;
+  readonly records: readonly ObservedRecord[];
+}
+
+export interface ObservedRecord {
+  readonly partition: number;
+  readonly offset: number;
+  readonly key: string;
+  readonly value: string;
+}
+
+/** The request of an open panel to an instance. Its file exists only while the panel is open. */
+export interface PanelRequest {
+  readonly isPaused: boolean;
+  /** Counts all steps so far, so that none is lost between two reads of the file. */
+  readonly steps: number;
+}

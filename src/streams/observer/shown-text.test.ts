@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { shownValue } from './shown-text.ts';
+
+test.each([
+  [new TextEncoder().encode('elephant'), 'elephant'],
+  [Uint8Array.of(0, 0, 0, 0, 0, 0, 1, 1), '257'],
+  [Uint8Array.of(0xe8, 0x8c, 0xb6, 0, 0xff), '茶 0x00ff'],
+  [[{ a: 1 }], '[{"a":1}]'],
+  [{ total: 1n }, '[object]'],
+  ['x'.repeat(81), `${'x'.repeat(80)}…`],
+])('shows value %#', (value, text) => {
+  expect(shownValue(value)).toBe(text);
+});

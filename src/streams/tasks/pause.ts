@@ -1,0 +1,44 @@
+import type { Consumer } from '../../client/consumer/consumer.ts';
+import type { StreamTask } from './stream-task.ts';
+
+/** Java's default of `buffered.records.per.partition`. */
+const bufferedRecordsMax = 1000;
+
+/** The pause of an instance (KIP-834). All its threads share it. */
+export class Pause {
+  isOn = false;
+  /** The number of records that the threads may process in spite of the pause. */
+  steps = 0;
+
+  /**
+   * Processes one waiting record for each step. Later sub-topologies come first, so that the steps
+   * follow an input record to the output before they take the next one.
+   */
+  takeSteps(tasks: readonly StreamTask[]): void {
+    for (const task of tasks.toSorted((a, b) => b.id.subtopology() - a.id.subtopology())) {
+      while (0 < this.steps && task.process()) {
+        this.steps -= 1;
+        task.punctuateStreamTime();
+      }
+    }
+  }
+}
+
+/** Stops fetching the partitions that have many waiting records, and resumes the others. */
+export function limitWaitingRecords(consumer: Consumer, tasks: readonly StreamTask[]): void {
+  for (const each of consumer.assignment) {
+    const isFull = (task: StreamTask) =>
+      bufferedRecordsMax <= task.waitingRecords(each.topic, each.partition);
+    if (tasks.some(isFull)) consumer.pause([each]);
+    else consumer.resume([each]);
+  }
+}
+
+/** Counts the records that are fetched and not yet processed. */
+export function countWaitingRecords(tasks: readonly StreamTask[]): number {
+  let count = 0;
+  for (const task of tasks) {
+    for (const each of task.partitions) count += task.waitingRecords(each.topic, each.partition);
+  }
+  return count;
+}
