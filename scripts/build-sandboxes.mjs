@@ -19,7 +19,7 @@ packEfak();
  */
 async function buildStreamsPackage(project) {
   const folder = join(project, 'libs', 'brokerlab');
-  await bundle(folder, ['streams', 'typescript', 'typescript-hooks']);
+  await bundle(folder, ['streams', 'lab-streams', 'typescript', 'typescript-hooks']);
   const exports = { './streams': './streams.mjs', './typescript': './typescript.mjs' };
   const description = { name: 'brokerlab', version: '0.1.0', type: 'module', exports };
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(description, null, 2)}\n`);

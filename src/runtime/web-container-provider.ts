@@ -1,10 +1,15 @@
 import { kafkaHome, kafkaHomeFiles } from './kafka-home.ts';
 import type { FileContent } from './provider.ts';
 import type { Container } from './web-container/container-api.ts';
+import { streamsPackageFiles } from './web-container/streams-package.ts';
 import { WebContainerProvider } from './web-container/web-container-boot.ts';
 
 /** Bundles of the tools and of the shell, fetched only when a container is wanted. */
 const bundles = import.meta.glob<string>('../../sandboxes/kafka/libs/*', {
+  query: '?url',
+  import: 'default',
+});
+const streamsBundles = import.meta.glob<string>('../../sandboxes/wordcount/libs/brokerlab/*.mjs', {
   query: '?url',
   import: 'default',
 });
@@ -25,12 +30,18 @@ export const webContainerProvider = new WebContainerProvider({
 });
 
 async function systemFiles(): Promise<Readonly<Record<string, FileContent>>> {
-  const files: Record<string, FileContent> = { ...kafkaHomeFiles() };
-  const loading = Object.entries(bundles).map(async ([path, load]) => {
+  const [tools, streams] = await Promise.all([fetchAll(bundles), fetchAll(streamsBundles)]);
+  const files = { ...kafkaHomeFiles(), ...streamsPackageFiles(streams) };
+  for (const [name, content] of tools) files[`${kafkaHome}/libs/${name}`] = { content };
+  return files;
+}
+
+/** Returns the name and the content of each file. */
+function fetchAll(urls: typeof bundles) {
+  const loading = Object.entries(urls).map(async ([path, load]) => {
     const response = await fetch(await load());
     const name = path.slice(path.lastIndexOf('/') + 1);
-    files[`${kafkaHome}/libs/${name}`] = { content: new Uint8Array(await response.arrayBuffer()) };
+    return [name, new Uint8Array(await response.arrayBuffer())] as const;
   });
-  await Promise.all(loading);
-  return files;
+  return Promise.all(loading);
 }

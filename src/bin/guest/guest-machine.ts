@@ -5,6 +5,7 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
@@ -17,6 +18,7 @@ import {
   type Signal,
 } from '../../base/program.ts';
 import { NodeFileSystem } from '../../host/nodejs/node-file-system.ts';
+import { streamsPackage } from '../../runtime/web-container/streams-package.ts';
 import { RootedFileSystem } from './rooted-file-system.ts';
 
 /** How to start a program with the host's Node. */
@@ -76,15 +78,28 @@ export class GuestMachine {
 
   /** Adds this process to the machine's process list until it ends. */
   register(command: readonly string[]): void {
-    const folder = this.#listFolder();
-    mkdirSync(folder, { recursive: true });
     const { pid, ppid: parentPid } = process;
-    const path = `${folder}/${pid}.json`;
-    const info: ProcessInfo = { pid, parentPid, command, startedAtMs: Date.now() };
-    writeFileSync(path, JSON.stringify(info));
-    process.on('exit', () => rmSync(path, { force: true }));
+    this.#addToList({ pid, parentPid, command, startedAtMs: Date.now() });
+    process.on('exit', () => this.unregister(pid));
     const token = process.env['LAB_TOKEN'];
-    if (token !== undefined) writeFileSync(`${folder}/${token}.pid`, String(pid));
+    if (token !== undefined) writeFileSync(`${this.#listFolder()}/${token}.pid`, String(pid));
+  }
+
+  /** Adds a learner's script to the process list. The lab's own programs add themselves. */
+  registerChild(pid: number, command: readonly string[]): void {
+    this.#addToList({ pid, parentPid: process.pid, command, startedAtMs: Date.now() });
+  }
+
+  unregister(pid: number): void {
+    rmSync(`${this.#listFolder()}/${pid}.json`, { force: true });
+  }
+
+  #addToList(info: ProcessInfo): void {
+    const path = `${this.#listFolder()}/${info.pid}.json`;
+    mkdirSync(this.#listFolder(), { recursive: true });
+    // The page may read the list at any time, and must not see an empty file.
+    writeFileSync(`${path}.new`, JSON.stringify(info));
+    renameSync(`${path}.new`, path);
   }
 
   /** Returns the NAME from a script whose last line is `require('./run.cjs')('NAME')`. */
@@ -93,12 +108,14 @@ export class GuestMachine {
     return /\brequire\((['"])[^'"]*\brun\.cjs\1\)\((['"])([^'"]+)\2\);?\s*$/.exec(text)?.[3];
   }
 
-  /** Converts a script's absolute path on the machine to its path on the host. */
+  /** Converts a script's absolute path on the machine to its path on the host. Adds a loader for TypeScript. */
   #scriptArguments(given: readonly string[]): readonly string[] {
     const at = given.findIndex((argument) => !argument.startsWith('-'));
     const script = given[at];
-    if (at < 0 || script === undefined || !script.startsWith('/')) return given;
-    return given.with(at, this.files.hostPath(script));
+    if (script === undefined) return given;
+    const args = script.startsWith('/') ? given.with(at, this.files.hostPath(script)) : given;
+    const loader = this.files.hostPath(`${streamsPackage}/typescript.mjs`);
+    return script.endsWith('.ts') ? ['--import', loader, ...args] : args;
   }
 
   #listFolder(): string {

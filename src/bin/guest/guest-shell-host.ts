@@ -74,7 +74,11 @@ export class GuestShellHost implements ShellHost {
 
   async spawn(command: SpawnCommand): Promise<ChildProcess> {
     const guest = await this.#machine.commandFor(command);
-    return GuestChild.start(guest, command, this.#terminal);
+    const child = await GuestChild.start(guest, command, this.#terminal);
+    if (guest.program === undefined) this.#machine.registerChild(child.pid, command.argv);
+    const unregister = () => this.#machine.unregister(child.pid);
+    child.exit.then(unregister, unregister);
+    return child;
   }
 
   resolveExecutable(name: string): string | undefined {

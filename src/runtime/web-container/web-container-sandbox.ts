@@ -218,11 +218,16 @@ function filesOf({ fs }: Container): SandboxFiles {
       }));
     },
     watch(_machine, path, onChange) {
-      const watcher = fs.watch(inside(path), { recursive: true }, (_event, name) => {
-        const changed = typeof name === 'string' ? name : new TextDecoder().decode(name);
-        onChange(`${path === '/' ? '' : path}/${changed}`);
-      });
-      return () => watcher.close();
+      try {
+        const watcher = fs.watch(inside(path), { recursive: true }, (_event, name) => {
+          const changed = typeof name === 'string' ? name : new TextDecoder().decode(name);
+          onChange(`${path === '/' ? '' : path}/${changed}`);
+        });
+        return () => watcher.close();
+      } catch {
+        // Simplified: a container cannot watch a folder that does not exist yet.
+        return () => {};
+      }
     },
   };
 }

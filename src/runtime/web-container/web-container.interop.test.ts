@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { freePort } from '../../host/nodejs/free-port.ts';
 import { bootStandIn } from '../../testing/web-container-stand-in.ts';
 import {
   type FileContent,
@@ -11,6 +12,7 @@ import {
   SandboxUnavailableError,
   SandboxUnsupportedError,
 } from '../provider.ts';
+import { streamsPackageFiles } from './streams-package.ts';
 import { WebContainerProvider } from './web-container-boot.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -41,7 +43,10 @@ async function systemFiles(): Promise<Record<string, FileContent>> {
     logLevel: 'silent',
   });
   for (const { path, contents } of outputFiles) files[kafkaHome + path] = { content: contents };
-  return files;
+  const folder = `${root}sandboxes/wordcount/libs/brokerlab`;
+  const names = readdirSync(folder).filter((name) => name.endsWith('.mjs'));
+  const bundles = names.map((name) => [name, readFileSync(`${folder}/${name}`)] as const);
+  return { ...files, ...streamsPackageFiles(bundles) };
 }
 
 describe('a WebContainer that cannot be had', () => {
@@ -190,6 +195,48 @@ describe('a lab in a container of one Node host', () => {
     await until('\nstatus 130');
     bash.write('exit 5\r');
     expect(await bash.exit).toBe(5);
+  });
+
+  test('runs the lesson’s WordCount, which reports to the topology panel and can be stopped', async () => {
+    const [port, controllerPort] = [await freePort(), await freePort()];
+    const config = readFileSync(`${root}sandboxes/kafka/config/kraft/server.properties`, 'utf8');
+    const moved = config.replace(
+      /:909([23])/g,
+      (_, last) => `:${last === '2' ? port : controllerPort}`,
+    );
+    await lab.files.write('worker1', '/tmp/server.properties', moved);
+    for (const name of ['WordCount.ts', 'package.json']) {
+      const content = readFileSync(`${root}sandboxes/wordcount/${name}`);
+      await lab.files.write('worker1', `/home/learner/wordcount/${name}`, content);
+    }
+    const start = (command: string) => lab.spawn('worker1', ['bash', '-c', command]);
+    const server = `--bootstrap-server worker1:${port}`;
+    await sh(
+      'kafka-storage.sh format -t $(kafka-storage.sh random-uuid) -c /tmp/server.properties',
+    );
+    await start(
+      'kafka-server-start.sh /tmp/server.properties --override group.initial.rebalance.delay.ms=0',
+    );
+    await sh(
+      `for t in inputTopic outputTopic; do kafka-topics.sh ${server} --create --topic $t; done`,
+    );
+    const program = await start(`BOOTSTRAP_SERVERS=worker1:${port} node ~/wordcount/WordCount.ts`);
+    await sh(`echo 'Hello Kafka, hello' | kafka-console-producer.sh ${server} --topic inputTopic`);
+    const { output } = await sh(
+      `kafka-console-consumer.sh ${server} --topic outputTopic --from-beginning --max-messages 3 --timeout-ms 60000 --property print.key=true --property value.deserializer=org.apache.kafka.common.serialization.LongDeserializer 2>/dev/null`,
+    );
+    expect(output).toBe('hello\t1\nkafka\t1\nhello\t2\n');
+    const find = async () =>
+      (await lab.processes('worker1')).find(
+        ({ command }) => command.join(' ') === 'node /home/learner/wordcount/WordCount.ts',
+      );
+    const { pid } = (await find())!;
+    const observation = async () =>
+      new TextDecoder().decode(await lab.files.read('worker1', `/tmp/kafka-streams/${pid}-1.json`));
+    await expect.poll(observation, { timeout: 30_000 }).toContain('["hello","2"]');
+    await lab.kill('worker1', pid, 'SIGINT');
+    expect(await program.exit).toBe(130);
+    expect(await find()).toBeUndefined();
   });
 
   test('has one machine only and reports it', async () => {
