@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { problemsOf } from '../../testing/axe-problems.ts';
 import { type OpenPage, openSite, type SiteUnderTest } from '../../testing/open-site.ts';
 
+const wordCount = '/home/learner/wordcount/WordCount.ts';
 let site: SiteUnderTest;
 let page: OpenPage['page'];
 let errors: readonly string[];
@@ -43,14 +44,95 @@ describe('a program in the editor, with the network off', () => {
     await produce('first');
     await storeShows('first');
     expect(await problemsOf(page)).toEqual([]);
-    expect(await page.locator('.topology-edge text').allTextContents()).toContain('1');
+    expect(await page.locator('.topology-count').allTextContents()).toContain('1');
     await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+Home');
     await page.keyboard.type('// edited\n');
     await page.keyboard.press('Control+s');
     await produce('second');
     await storeShows('second');
+    // The counts of the ended process are gone, and so is its store.
+    expect(await page.locator('.topology-stores table').count()).toBe(1);
+  });
+
+  test('is paused and stepped by keyboard, and shows its internal topics', async () => {
+    const bar = page.locator('.topology-bar');
+    await bar.getByRole('button', { name: 'Pause' }).press('Enter');
+    await bar.getByText('paused, 0 waiting').waitFor();
+    await produce('third fourth');
+    await bar.getByText('paused, 1 waiting').waitFor();
+    await page.evaluate(`{
+      const dot = document.querySelector('.topology-edge circle');
+      dot.animate = (frames) => (window.dotPath = frames.map(({ translate }) => translate));
+    }`);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await bar.getByText('paused, 2 waiting').waitFor();
+    expect(await page.evaluate('new Set(dotPath).size')).toBeGreaterThan(1);
+    expect(await page.locator('.topology-edge title').first().textContent()).toBe(
+      'Last record: null: third fourth',
+    );
+    await page.keyboard.press('Enter');
+    const topics = page.locator('.topology-topics');
+    await topics.getByRole('row', { name: '0 3 fourth fourth' }).waitFor();
+    await topics.getByRole('row', { name: '0 2 third 1' }).waitFor();
+    expect(await page.locator('.topology-stores').textContent()).not.toContain('fourth');
+    await bar.getByRole('button', { name: 'Resume' }).press('Enter');
+    await storeShows('fourth');
     await programButton('Stop').click();
     await statusIs('WordCount.ts has stopped.');
+    await bar.getByText('NOT_RUNNING').waitFor();
+  });
+
+  test('is reset with a diff', async () => {
+    await programButton('Reset').press('Enter');
+    await page.getByText('0 added, 1 removed').waitFor();
+    expect(await page.locator('.diff-removed').textContent()).toBe('// edited\n');
+    expect(await exec(`head -n 1 ${wordCount}`)).toMatch(/^import/);
+    await page.getByRole('button', { name: 'Keep' }).press('Enter');
+    await page.locator('.diff-removed').waitFor({ state: 'detached' });
+  });
+
+  test('is solved whatever the learner has typed, and Undo restores the unsaved text', async () => {
+    await page.keyboard.press('Control+a');
+    await page.keyboard.insertText('my attempt');
+    await page.evaluate("lab.solve('group')");
+    await page.locator('.diff-added', { hasText: "Materialized.as('counts')" }).waitFor();
+    await storeShows('same');
+    expect(await problemsOf(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Undo' }).press('Enter');
+    expect(await exec(`cat ${wordCount}`)).toBe('my attempt');
+  });
+
+  test('names the line of an operator that throws', async () => {
+    await programButton('Reset').click();
+    await programButton('Run').click();
+    await produce('NOTHING', '--property null.marker=NOTHING');
+    await expect
+      .poll(() => page.evaluate('lab.screen("worker1-2")'), { timeout: 20_000 })
+      .toContain('WordCount.ts:6:');
+  });
+
+  test.for([
+    ['kafkajs', 'Kafka', 'new Kafka({ brokers: [] }).prod', 'producer', 'KafkaConfig'],
+    [
+      'brokerlab/streams',
+      'StreamsBuilder',
+      'new StreamsBuilder().glob',
+      'globalTable',
+      'new StreamsBuilder()',
+    ],
+  ] as const)('completes and explains the names of %s', async ([module, name, code, completion, hint]) => {
+    await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+a');
+    await page.keyboard.insertText(`import { ${name} } from '${module}';\n${code}`);
+    await page.keyboard.press('Control+Space');
+    await page.getByRole('option', { name: completion }).waitFor();
+    await page.keyboard.press('Escape');
+    await page
+      .locator('.cm-line')
+      .last()
+      .hover({ position: { x: 55, y: 10 } });
+    await page.locator('.type-hint', { hasText: hint }).waitFor();
+    await page.mouse.move(0, 0);
   });
 });
 
@@ -110,9 +192,9 @@ async function exec(command: string): Promise<string> {
   return await page.evaluate(`lab.exec(${JSON.stringify(command)}).then((r) => r.stdout)`);
 }
 
-async function produce(line: string): Promise<void> {
+async function produce(line: string, options = ''): Promise<void> {
   const producer = 'kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic';
-  await exec(`echo ${line} | ${producer}`);
+  await exec(`echo ${line} | ${producer} ${options}`);
 }
 
 function programButton(name: string) {

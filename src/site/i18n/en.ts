@@ -106,6 +106,11 @@ export const en = {
   runProgram: 'Run',
   runProgramHint: 'Run {name}, and again after each save',
   stopProgram: 'Stop',
+  resetProgram: 'Reset',
+  resetProgramHint: 'Restore {name} as it was at the start of the lesson',
+  fileChanged: 'Lines changed: {added} added, {removed} removed.',
+  undoChange: 'Undo',
+  keepChange: 'Keep',
   programStopped: '{name} has stopped.',
   programNotRunning: '{name} is not running.',
   programKilled:

@@ -107,6 +107,11 @@ export const zh: Strings = {
   runProgram: '运行',
   runProgramHint: '运行 {name}，以后每次保存都重新运行',
   stopProgram: '停止',
+  resetProgram: '还原',
+  resetProgramHint: '把 {name} 还原成本课开始时的样子',
+  fileChanged: '新增 {added} 行，删除 {removed} 行。',
+  undoChange: '撤销',
+  keepChange: '保留',
   programStopped: '{name} 已停止。',
   programNotRunning: '{name} 没有在运行。',
   programKilled:

@@ -1,5 +1,11 @@
 import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentWithTab,
+  isolateHistory,
+} from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { HighlightStyle, StreamLanguage, syntaxHighlighting } from '@codemirror/language';
 import { properties } from '@codemirror/legacy-modes/mode/properties';
@@ -14,12 +20,15 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { type Diff, diffField, diffOf, setDiff } from './editor-diff.ts';
 
 export interface CodeEditorOptions {
   readonly path: string;
   readonly content: string;
   readonly label: string;
   readonly onDirty: (isDirty: boolean) => void;
+  /** Called when a diff appears, changes or disappears. */
+  readonly onDiff: () => void;
   readonly onSave: (content: string) => Promise<void>;
 }
 
@@ -65,13 +74,55 @@ export class CodeEditor {
     return this.#view.state.doc.toString();
   }
 
+  get diff(): Diff | undefined {
+    return this.#view.state.field(diffField);
+  }
+
+  /** Replaces the text, and shows how it differs from the learner's last own text. */
+  replace(content: string): void {
+    const { state } = this.#view;
+    const insert = state.toText(content);
+    if (insert.eq(state.doc)) return;
+    const diff = diffOf(this.diff?.before ?? this.content, insert);
+    const anchor = diff?.marks.iter().from ?? Math.min(state.selection.main.head, insert.length);
+    this.#view.dispatch({
+      changes: { from: 0, to: state.doc.length, insert },
+      selection: { anchor },
+      effects: [setDiff.of(diff), EditorView.scrollIntoView(anchor, { y: 'nearest', yMargin: 40 })],
+      annotations: isolateHistory.of('full'),
+    });
+  }
+
+  /** Takes the text that a command has written to the file. Ignores the editor's own saves. */
+  fileChanged(content: string): void {
+    if (content === this.#savedContent) return;
+    this.load(content);
+  }
+
+  /** Replaces the text by the file's new content. */
+  load(content: string): void {
+    this.#savedContent = content;
+    this.replace(content);
+    this.#options.onDirty(this.isDirty);
+  }
+
+  /** Restores and saves the learner's text. */
+  async undoReplace(): Promise<void> {
+    if (this.diff !== undefined) this.replace(this.diff.before);
+    await this.save();
+  }
+
+  closeDiff(): void {
+    this.#view.dispatch({ effects: setDiff.of(undefined) });
+  }
+
   dispose(): void {
     this.#view.destroy();
     this.element.remove();
   }
 
   #extensions(): Extension[] {
-    const { path, label, onDirty } = this.#options;
+    const { path, label, onDirty, onDiff } = this.#options;
     return [
       this.#keys.of([]),
       lineNumbers(),
@@ -83,10 +134,12 @@ export class CodeEditor {
       syntaxHighlighting(highlightStyle),
       languageOf(path),
       this.#checks.of([]),
+      diffField,
       theme,
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
       EditorView.updateListener.of((update) => {
         if (update.docChanged) onDirty(this.isDirty);
+        if (update.startState.field(diffField) !== this.diff) onDiff();
       }),
       keymap.of([
         { key: 'Mod-s', preventDefault: true, run: () => this.#saveByKey() },
@@ -149,6 +202,16 @@ const theme = EditorView.theme({
     background: 'var(--surface)',
     color: 'var(--ink)',
     border: '1px solid var(--rule-strong)',
+  },
+  '.cm-line.diff-added': {
+    background: 'var(--accent-soft)',
+    boxShadow: 'inset 3px 0 var(--accent)',
+  },
+  '.diff-removed': {
+    display: 'block',
+    paddingLeft: '6px',
+    color: 'var(--alert)',
+    background: 'color-mix(in srgb, var(--alert), transparent 92%)',
   },
   '.cm-panels': { background: 'var(--surface)', color: 'var(--ink)' },
 });

@@ -1,9 +1,13 @@
 import type { Sandbox } from '../../runtime/provider.ts';
 import type { Strings } from '../i18n/en.ts';
 import { fill } from '../i18n/strings.ts';
+import type { LessonContext } from '../islands/lesson-context.ts';
 import { CodeEditor } from './code-editor.ts';
+import { DiffBar } from './diff-bar.ts';
 import { EditorTools } from './editor-tools.ts';
 import { FileTree } from './file-tree.ts';
+import { followFile } from './follow-file.ts';
+import { originalText } from './lesson-programs.ts';
 import { ProgramButtons } from './program-buttons.ts';
 import type { ProgramRunner } from './program-runner.ts';
 import { readProject } from './read-project.ts';
@@ -15,6 +19,7 @@ interface OpenFile {
   readonly holder: HTMLElement;
   readonly tab: HTMLButtonElement;
   readonly editor: CodeEditor;
+  readonly unfollow: () => void;
 }
 
 /** The lab's editor: a file tree and a tab for each open file. Unsaved files are marked. */
@@ -29,19 +34,24 @@ export class EditorPanel {
   readonly #runner: ProgramRunner;
   readonly #buttons: ProgramButtons;
   readonly #tools: EditorTools;
+  readonly #diffBar: DiffBar;
+  readonly #lesson: LessonContext['lesson'];
 
   constructor(
     work: HTMLElement,
     options: {
       readonly sandbox: () => Sandbox;
-      readonly text: Strings;
+      readonly context: LessonContext;
       readonly runner: ProgramRunner;
     },
   ) {
-    const { sandbox, text, runner } = options;
+    const { sandbox, context, runner } = options;
+    const { text, lesson } = context;
+    this.#lesson = lesson;
+    this.#diffBar = new DiffBar(text);
     this.#sandbox = sandbox;
     this.#runner = runner;
-    this.#buttons = new ProgramButtons(runner, text, () => this.#save());
+    this.#buttons = new ProgramButtons(runner, text);
     this.#text = text;
     this.#tree = new FileTree(sandbox, text, (machine, path) => void this.open(machine, path));
     this.#element.className = 'editor';
@@ -55,7 +65,7 @@ export class EditorPanel {
     this.#list.addEventListener('keydown', (event) => moveInTabs(event, this.#list));
     this.#tools = new EditorTools(text, {
       editors: () => [...this.#files.values()].map(({ editor }) => editor),
-      save: () => this.#save(),
+      save: async () => await this.#selected?.editor.save(),
       close: () => {
         this.#element.hidden = true;
         focusTerminals();
@@ -63,7 +73,7 @@ export class EditorPanel {
     });
     bar.append(this.#list, this.#buttons.element, this.#tools.element);
     this.#view.className = 'editor-view';
-    main.append(bar, this.#buttons.status, this.#view);
+    main.append(bar, this.#buttons.status, this.#diffBar.element, this.#view);
     this.#element.append(this.#tree.element, main);
     this.#element.hidden = true;
     work.querySelector('.terminals-panel')?.before(this.#element);
@@ -74,24 +84,27 @@ export class EditorPanel {
    * saved.
    */
   async open(machine: string, path: string): Promise<void> {
+    (await this.show(machine, path)).focus();
+    await this.#tree.reveal(machine, path);
+  }
+
+  /** Opens a file and leaves the keyboard's focus where it is. */
+  async show(machine: string, path: string): Promise<CodeEditor> {
     this.#element.hidden = false;
     const key = `${machine}:${path}`;
-    if (!this.#files.has(key)) {
-      const bytes = await this.#sandbox()
-        .files.read(machine, path)
-        .catch(() => new Uint8Array());
-      this.#add(key, { machine, path, content: new TextDecoder().decode(bytes) });
-    }
+    const bytes = await this.#sandbox()
+      .files.read(machine, path)
+      .catch(() => new Uint8Array());
+    const content = new TextDecoder().decode(bytes);
+    const editor = this.#files.get(key)?.editor ?? this.#add(key, { machine, path, content });
     this.#select(key);
-    this.#files.get(key)?.editor.focus();
-    await this.#tree.reveal(machine, path);
+    return editor;
   }
 
   /** The file that the learner sees. */
   get shown(): { readonly path: string; readonly text: string } | undefined {
     if (this.#element.hidden) return undefined;
-    const files = [...this.#files.values()];
-    const file = files.find(({ holder }) => holder.hasAttribute('data-selected'));
+    const file = this.#selected;
     return file && { path: `${file.machine}:${file.path}`, text: file.editor.content };
   }
 
@@ -101,7 +114,7 @@ export class EditorPanel {
     this.#element.hidden = true;
   }
 
-  #add(key: string, file: { machine: string; path: string; content: string }): void {
+  #add(key: string, file: { machine: string; path: string; content: string }): CodeEditor {
     const { machine, path, content } = file;
     const tab = document.createElement('button');
     const editor = new CodeEditor({
@@ -116,6 +129,7 @@ export class EditorPanel {
           `${nameOf(path)}, ${machine}${isDirty ? `, ${this.#text.unsaved}` : ''}`,
         );
       },
+      onDiff: () => this.#diffBar.show(this.#selected?.editor),
       onSave: async (saved) => {
         await this.#sandbox().files.write(machine, path, saved);
         void this.#runner.saved(machine, path);
@@ -136,8 +150,10 @@ export class EditorPanel {
     addCloseButton(tab, fill(this.#text.closeFile, { name }), () => this.#askToClose(key, name));
     this.#list.append(holder);
     this.#view.append(editor.element);
-    this.#files.set(key, { machine, path, holder, tab, editor });
+    const unfollow = followFile(this.#sandbox().files, file, (text) => editor.fileChanged(text));
+    this.#files.set(key, { machine, path, holder, tab, editor, unfollow });
     this.#tools.add(editor);
+    return editor;
   }
 
   #select(key: string): void {
@@ -149,15 +165,14 @@ export class EditorPanel {
       editor.element.hidden = !isSelected;
     }
     const file = this.#files.get(key);
-    this.#buttons.show(file !== undefined && isProgram(file.path) ? file : undefined);
+    const original = file && originalText(this.#lesson, file.machine, file.path);
+    this.#buttons.show(file && isProgram(file.path) ? { ...file, original } : undefined);
+    this.#diffBar.show(file?.editor);
     this.#tools.showDirty();
   }
 
-  /** Saves the selected file, so that what runs is what the learner sees. */
-  async #save(): Promise<void> {
-    for (const { holder, editor } of this.#files.values()) {
-      if (holder.hasAttribute('data-selected')) await editor.save();
-    }
+  get #selected(): OpenFile | undefined {
+    return [...this.#files.values()].find(({ holder }) => holder.hasAttribute('data-selected'));
   }
 
   /** The text stays editable while the compiler loads, and without it. */
@@ -178,6 +193,7 @@ export class EditorPanel {
     const file = this.#files.get(key);
     if (file === undefined) return;
     this.#files.delete(key);
+    file.unfollow();
     file.holder.remove();
     file.editor.dispose();
     const last = [...this.#files.keys()].at(-1);

@@ -201,6 +201,10 @@ class LabApp implements RunningLab {
   /** Writes the solution's files to the machines and runs its commands where the learner sees them. */
   async solve(stepId: string, { signal }: SolveOptions = {}): Promise<void> {
     const { solution } = this.#step(stepId);
+    if (this.#editor !== undefined) {
+      const { prepareToSolve } = await import('./lesson-programs.ts');
+      await prepareToSolve(this, await this.#editor, this.#context.lesson, stepId);
+    }
     for (const [machine, files] of Object.entries(this.#context.lesson.solutionFiles)) {
       const targets = machine === '*' ? this.sandbox.machines : [machine];
       for (const target of targets) await this.#writeAll(target, files);
@@ -285,7 +289,7 @@ class LabApp implements RunningLab {
     const { ProgramRunner } = await import('./program-runner.ts');
     const sandbox = () => this.sandbox;
     const runner = new ProgramRunner(sandbox, (command) => this.terminals.run(command));
-    return new EditorPanel(this.#work, { sandbox, text: this.#context.text, runner });
+    return new EditorPanel(this.#work, { sandbox, context: this.#context, runner });
   }
 
   async #runAll(
