@@ -215,14 +215,14 @@ function tabStreamsSection(
   const eachRun = (times: readonly number[]) => times.map((ms) => ms.toFixed(0)).join(', ');
   const rows = [
     ['*Run* to the first count, ms in each run', eachRun(firstOutputMs)],
-    ['an edit to the next count, ms in each run', eachRun(afterEditMs)],
+    ['a saved edit to the first count of the new program, ms in each run', eachRun(afterEditMs)],
     ['*Stop* to the end of an endless loop, ms in each run', eachRun(stopLoopMs)],
     [`${words.toLocaleString('en')} words, words/s`, wordsPerSecond.toFixed(0)],
   ];
   return [
     heading,
     '',
-    'The WordCount of the lessons, edited and run with the network off, without a cache.',
+    'The WordCount of the lessons, edited and run with the network off, without a cache. For the first two rows, ten words arrive each second, and the time ends when the terminal of a consumer shows the count.',
     '',
     ...table(['', 'tab'], rows),
   ];

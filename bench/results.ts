@@ -37,9 +37,9 @@ export interface BenchSections {
 
 /** The lesson's WordCount in a browser tab, with the network off. */
 export interface TabStreamsFigures {
-  /** The time from a click on *Run* to the first count in the output topic, for each run. */
+  /** The time from a click on *Run* to the first count in a consumer's terminal, for each run. */
   readonly firstOutputMs: readonly number[];
-  /** The time from typing an edit and saving it to the first count of the new program. */
+  /** The time from saving an edit to the first count of the new program. */
   readonly afterEditMs: readonly number[];
   /**
    * The time from a click on *Stop* to the end of an endless loop, for each run. Results from before

@@ -5,6 +5,8 @@ import type { TabStreamsFigures } from './results.ts';
 const lesson = '/en/04-streams/02-wordcount-dsl/';
 const wordsPerLine = 5;
 const times = 5;
+/** The pause between two actions of the learner. */
+const readingMs = 2000;
 const bootstrap = '--bootstrap-server worker1:9092';
 
 /**
@@ -15,14 +17,7 @@ export function measureTabStreams(words: number): Promise<TabStreamsFigures | { 
   return measureInLab(lesson, async (page) => {
     await exec(page, `kafka-topics.sh ${bootstrap} --create --topic inputTopic`);
     await exec(page, `kafka-topics.sh ${bootstrap} --create --topic outputTopic`);
-    const firstOutputMs: number[] = [];
-    const afterEditMs: number[] = [];
-    for (let run = 0; run < times; run++) {
-      firstOutputMs.push(await untilCounted(page, () => programButton(page, 'Run').click()));
-      afterEditMs.push(await untilCounted(page, () => saveEdit(page)));
-      await programButton(page, 'Stop').click();
-      await page.locator('.program-status').filter({ hasText: 'has stopped' }).waitFor();
-    }
+    const { firstOutputMs, afterEditMs } = await measureStarts(page);
     const wordsPerSecond = await measureThroughput(page, words);
     const stopLoopMs = await measureStop(page);
     return { firstOutputMs, afterEditMs, stopLoopMs, words, wordsPerSecond };
@@ -30,27 +25,61 @@ export function measureTabStreams(words: number): Promise<TabStreamsFigures | { 
 }
 
 /**
- * Returns the time from an action to the next count in the output topic. The word for it is in the
- * input topic before the program runs.
+ * Measures the time from *Run*, and from a save, until a consumer's terminal shows a count. Ten words
+ * arrive each second. Each version of the program marks its keys, so a count of the version before
+ * cannot end a measurement.
  */
-async function untilCounted(page: Page, act: () => Promise<void>): Promise<number> {
-  const offset = await outputOffset(page);
-  const counted = exec(
-    page,
-    `kafka-console-consumer.sh ${bootstrap} --topic outputTopic --partition 0 --offset ${offset} --max-messages 1`,
-  );
-  // The consumer must be waiting before the program writes.
-  await page.waitForTimeout(2000);
+async function measureStarts(page: Page) {
+  const original = await exec(page, 'cat ~/wordcount/WordCount.ts');
+  const editor = page.getByRole('textbox', { name: /WordCount.ts$/ });
+  const edit = async (text: string) => {
+    await editor.press('Control+a');
+    await page.keyboard.insertText(text);
+  };
+  const marking = (mark: string) => original.replace('=> word)', `=> word + '${mark}')`);
+  const clients = [
+    `echo again > /tmp/word.txt; ${producer('/tmp/word.txt', 100_000, 10)} > /dev/null &`,
+    `kafka-console-consumer.sh ${bootstrap} --topic outputTopic --partition 0 --property print.key=true --property print.value=false\n`,
+  ];
+  await page.evaluate(`lab.type('worker1', ${JSON.stringify(clients.join(' '))})`);
+  await page.locator('.cm-gutter-lint').waitFor({ state: 'attached' });
+  const firstOutputMs: number[] = [];
+  const afterEditMs: number[] = [];
+  for (let run = 0; run < times; run++) {
+    await edit(marking(`-run${run}`));
+    await page.waitForTimeout(readingMs);
+    firstOutputMs.push(
+      await untilShown(page, `-run${run}`, () => programButton(page, 'Run').click()),
+    );
+    await page.waitForTimeout(readingMs);
+    await edit(marking(`-edit${run}`));
+    afterEditMs.push(await untilShown(page, `-edit${run}`, () => page.keyboard.press('Control+s')));
+    if (run === times - 1) await endClients(page);
+    await programButton(page, 'Stop').click();
+    await page.locator('.program-status').filter({ hasText: 'has stopped' }).waitFor();
+  }
+  await edit(original);
+  return { firstOutputMs, afterEditMs };
+}
+
+/** Returns the time from an action until the first terminal shows a text. */
+async function untilShown(page: Page, text: string, act: () => Promise<void>): Promise<number> {
   const startMs = performance.now();
   await act();
-  const produced = exec(
-    page,
-    `echo again | kafka-console-producer.sh ${bootstrap} --topic inputTopic`,
-  );
-  await counted;
-  const tookMs = performance.now() - startMs;
-  await produced;
-  return tookMs;
+  await page.waitForFunction(`lab.screen('worker1').includes('${text}')`, undefined, {
+    polling: 20,
+  });
+  return performance.now() - startMs;
+}
+
+/** Ends the producer and the consumer, and lets the program count the last words. */
+async function endClients(page: Page): Promise<void> {
+  await exec(page, "pkill -f '[P]roducerPerformance' && pkill -f '[C]onsoleConsumer'");
+  await page.waitForTimeout(readingMs);
+}
+
+function producer(file: string, records: number, perSecond: number): string {
+  return `kafka-producer-perf-test.sh --topic inputTopic --num-records ${records} --payload-file ${file} --throughput ${perSecond} --producer-props bootstrap.servers=worker1:9092`;
 }
 
 /** Returns how long *Stop* takes to end an endless loop that ignores Ctrl-C, in ms for each run. */
@@ -73,20 +102,11 @@ async function measureStop(page: Page): Promise<readonly number[]> {
   return stopMs;
 }
 
-async function saveEdit(page: Page): Promise<void> {
-  await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+Home');
-  await page.keyboard.type('// edited\n');
-  await page.keyboard.press('Control+s');
-}
-
 /** Counts many words that are already there. Every count is written and read again. */
 async function measureThroughput(page: Page, words: number): Promise<number> {
   const line = Array.from({ length: wordsPerLine }, (_, index) => `word${index}`).join(' ');
   await exec(page, `echo '${line}' > /tmp/lines.txt`);
-  await exec(
-    page,
-    `kafka-producer-perf-test.sh --topic inputTopic --num-records ${words / wordsPerLine} --payload-file /tmp/lines.txt --throughput -1 --producer-props bootstrap.servers=worker1:9092`,
-  );
+  await exec(page, producer('/tmp/lines.txt', words / wordsPerLine, -1));
   const offset = await outputOffset(page);
   const startMs = performance.now();
   await programButton(page, 'Run').click();
