@@ -104,6 +104,17 @@ console.log('first');`,
     expect(result).toEqual({ exitCode: 3, errors: '', output: 'a\n' });
   });
 
+  test.each([
+    [100, 'process.exit()'],
+    [100, 'throw new Error()'],
+    [50_000, ''],
+  ])('prints all %i lines before it ends with "%s"', async (length, end) => {
+    const { output } = await node({
+      'lines.js': `for (let i = 0; i < ${length}; i++) console.log(String(i)); ${end}`,
+    });
+    expect(output).toBe(Array.from({ length }, (_, i) => `${i}\n`).join(''));
+  });
+
   test('has sockets: an echo server and its client', async () => {
     const result = await node({
       'echo.js': `

@@ -15,12 +15,18 @@ const brokenPipeExitCode = 141;
 const endDeadlineMs = 2_000;
 /** Each write that waits takes about 300 bytes of memory. */
 const waitingWritesMax = 1_000_000;
+const waitingBytesMax = 268_435_456;
+const flushedBytesMax = 65_536;
+const pieceBytes = 16_384;
 
 class OutputStream extends Writable {
   readonly fd: number;
   readonly isTTY: boolean;
   readonly #sink: FdSink;
   #waitingWrites = 0;
+  /** The number of waiting writes that `flush` has already handled. */
+  #flushedWrites = 0;
+  #unsent: Uint8Array = new Uint8Array();
 
   constructor(sink: FdSink) {
     super();
@@ -46,18 +52,21 @@ class OutputStream extends Writable {
    * writes for ever gets an error before the memory is full.
    */
   override write(...args: Parameters<Writable['write']>): boolean {
-    if (waitingWritesMax <= this.#waitingWrites) {
+    if (waitingWritesMax <= this.#waitingWrites || waitingBytesMax <= this.writableLength) {
       throw new RangeError(
-        `the program writes without a pause: ${waitingWritesMax} lines wait to be shown. Does a loop never end? Otherwise let it await something now and then.`,
+        `the program writes without a pause: ${this.#waitingWrites} lines wait to be shown. Does a loop never end? Otherwise let it await something now and then.`,
       );
     }
     this.#waitingWrites += 1;
     return super.write(...args);
   }
 
-  override _write(chunk: Buffer, _encoding: string, done: Done): void {
-    this.#waitingWrites -= 1;
-    this.#sink.write(chunk).then(
+  /** Joins the waiting writes. With a message for each line, a flood would keep the kernel from handling *Stop*. */
+  override _writev(writes: readonly { readonly chunk: Buffer }[], done: Done): void {
+    this.#waitingWrites -= writes.length;
+    this.#unsent = joined(writes.slice(this.#flushedWrites));
+    this.#flushedWrites = 0;
+    this.#sendAll().then(
       () => done(),
       (error: Error) => {
         // The reader has closed the pipe, so the program ends as after SIGPIPE.
@@ -66,6 +75,30 @@ class OutputStream extends Writable {
       },
     );
   }
+
+  /** Sends the first 64 KiB of the waiting output at once and drops the rest, because the program ends. */
+  flush(): void {
+    const writes = this.writableBuffer.slice(this.#flushedWrites);
+    this.#flushedWrites += writes.length;
+    this.#unsent = Buffer.concat([this.#unsent, joined(writes.slice(0, flushedBytesMax))]);
+    this.#sendPiece(flushedBytesMax).catch(() => {});
+    this.#unsent = new Uint8Array();
+  }
+
+  async #sendAll(): Promise<void> {
+    while (0 < this.#unsent.length) await this.#sendPiece(pieceBytes);
+  }
+
+  #sendPiece(bytes: number): Promise<void> {
+    // Copies the piece, because the sink transfers its memory and a Buffer's `slice` shares it.
+    const piece = new Uint8Array(this.#unsent.subarray(0, bytes));
+    this.#unsent = this.#unsent.subarray(piece.length);
+    return this.#sink.write(piece);
+  }
+}
+
+function joined(writes: readonly { readonly chunk: Buffer }[]): Uint8Array {
+  return Buffer.concat(writes.map(({ chunk }) => chunk));
 }
 
 class InputStream extends Readable {
@@ -200,6 +233,8 @@ export class NodeProcess extends EventEmitter {
       this.#hasEnded = true;
       this.exitCode = code;
       this.emit('exit', code);
+      this.stdout.flush();
+      this.stderr.flush();
       nodeRuntime().context.exit(Number(this.exitCode));
     }
     block(endDeadlineMs);

@@ -54,10 +54,13 @@ declare module 'readable-stream' {
     constructor(options?: StreamOptions);
     readonly destroyed: boolean;
     readonly writableEnded: boolean;
+    readonly writableLength: number;
+    readonly writableBuffer: readonly { chunk: Buffer }[];
     write(chunk: unknown, encoding?: unknown, done?: unknown): boolean;
     end(chunk?: unknown, encoding?: unknown, done?: unknown): this;
     destroy(error?: Error): this;
     _write(chunk: Buffer, encoding: string, done: Done): void;
+    _writev?(chunks: readonly { chunk: Buffer }[], done: Done): void;
     _final(done: Done): void;
     _destroy(error: Error | null, done: Done): void;
   }

@@ -147,6 +147,7 @@ function reportUncaught(process: NodeProcess): void {
 function fail(process: NodeProcess, error: unknown): void {
   const shown =
     error instanceof Error ? withoutOurFrames(inspect(error)) : `Uncaught ${inspect(error)}`;
+  process.stdout.flush();
   process.stderr.write(`${shown}\n\nNode.js ${nodeVersion}\n`, () => process.exit(1));
 }
 
