@@ -6,8 +6,10 @@ export function pooledWorkers(
   urls: WorkerUrls,
   create = (url: string) => new Worker(url, { type: 'module' }),
 ): KernelHost['startWorker'] {
-  const program = new WorkerPool(() => create(urls.program), 1);
-  const node = new WorkerPool(() => create(urls.node), 0);
+  const program = new WorkerPool(() => create(urls.program), 150);
+  const node = new WorkerPool(() => create(urls.node), 1000);
+  // Most lessons never run Node, so its pool stays empty until the first use.
+  program.fill();
   return (kind, start, onFailure) => {
     const worker = (kind === 'program' ? program : node).take();
     worker.onerror = (event) => {
@@ -19,28 +21,26 @@ export function pooledWorkers(
   };
 }
 
-/** Workers that are started before they are needed: a process then begins in a few milliseconds. */
+/** Keeps a spare worker loaded, so that a process starts in a few milliseconds. */
 class WorkerPool {
   readonly #start: () => Worker;
-  readonly #spares: number;
-  readonly #ready: Worker[] = [];
+  readonly #refillDelayMs: number;
+  #spare: Worker | undefined;
 
-  constructor(start: () => Worker, spares: number) {
+  /** The next spare loads after `refillDelayMs`, so that it does not slow down a starting process. */
+  constructor(start: () => Worker, refillDelayMs: number) {
     this.#start = start;
-    this.#spares = spares;
-    this.#fill();
+    this.#refillDelayMs = refillDelayMs;
   }
 
   take(): Worker {
-    const worker = this.#ready.shift() ?? this.#start();
-    setTimeout(() => this.#fill(), refillDelayMs);
+    const worker = this.#spare ?? this.#start();
+    this.#spare = undefined;
+    setTimeout(() => this.fill(), this.#refillDelayMs);
     return worker;
   }
 
-  #fill(): void {
-    while (this.#ready.length < this.#spares) this.#ready.push(this.#start());
+  fill(): void {
+    this.#spare ??= this.#start();
   }
 }
-
-/** The process that was just started comes first. */
-const refillDelayMs = 150;

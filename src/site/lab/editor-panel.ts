@@ -135,7 +135,10 @@ export class EditorPanel {
         void this.#runner.saved(machine, path);
       },
     });
-    if (isProgram(path)) void this.#addChecks(editor, machine, path);
+    if (isProgram(path)) {
+      void this.#addChecks(editor, machine, path);
+      void this.#runner.warmUp(machine);
+    }
     tab.type = 'button';
     tab.textContent = nameOf(path);
     tab.title = `${machine}:${path} (Ctrl-S)`;

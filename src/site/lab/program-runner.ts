@@ -21,6 +21,13 @@ export class ProgramRunner {
     this.#runInTerminal = runInTerminal;
   }
 
+  /** Runs Node once. The lab then keeps a spare Node worker, which shortens the first *Run*. */
+  async warmUp(machine: string): Promise<void> {
+    await this.#sandbox()
+      .spawn(machine, ['node', '-e', ''])
+      .catch(() => {});
+  }
+
   async run(machine: string, path: string): Promise<void> {
     await this.#end(machine, path);
     this.#watched.add(`${machine}:${path}`);
