@@ -39,7 +39,7 @@ steps:
       state:
         contents: {topic: streams-wordcount-counts-changelog, values: long, match: '^\w+\t\d+$'}
     solution:
-      - sed -i "s/^import { KafkaStreams, Produced/import { KafkaStreams, Materialized, Produced/; s/\.count()/.count(Materialized.as('counts'))/; s/split(.\\\\W+.)\$/&.filter((word) => word !== '')/" ~/wordcount/WordCount.ts
+      - sed -i "s/^import { KafkaStreams, Produced/import { KafkaStreams, Materialized, Produced/; s/\.count()/.count(Materialized.as('counts'))/; s/split(.\\\\W+.)/&.filter((word) => word !== '')/" ~/wordcount/WordCount.ts
       - pkill -f WordCount; node ~/wordcount/WordCount.ts > ~/wordcount/output.txt 2>&1 &
       - echo 'the same word goes the same way' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
       - sleep 4

@@ -60,6 +60,12 @@ steps:
       - "sed -i \"s/^builder.stream.*/builder.stream('orders').groupBy((_key, product) => product).count().toStream().mapValues((count) => String(count)).to('sold');/\" ~/shop/Shop.ts"
       - pkill -f Shop.ts; node ~/shop/Shop.ts > ~/shop/output.txt 2>&1 &
       - run: sleep 12
+  observe:
+    checks:
+      lag:
+        note: {file: lag.txt, match: '^shop\s+orders\s+\d+\s+[1-9]\d*\s+\d+\s+0\s'}
+    solution:
+      - sleep 2; kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group shop | tee ~/lag.txt
   break:
     checks:
       more:
