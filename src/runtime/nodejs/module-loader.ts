@@ -1,6 +1,7 @@
 import { transform } from 'sucrase';
 import { directoryName, resolvePath } from '../../base/paths.ts';
 import { builtinModules } from './builtin-modules.ts';
+import { watchGrowth } from './growth-watch.ts';
 import { loadKafkajs } from './kafkajs-loader.js';
 import type { MirrorFiles } from './mirror-files.ts';
 import { nodeRuntime } from './runtime.ts';
@@ -21,6 +22,7 @@ type Compiled = (
   directory: string,
   meta: object,
   loop: () => void,
+  grow: typeof watchGrowth,
 ) => unknown;
 
 /** Packages that come with the lab; loaded before a program that names them starts. */
@@ -107,7 +109,17 @@ export class ModuleLoader {
     });
     const meta = { url: `file://${filename}`, filename, dirname: directory };
     const { exports } = module;
-    return code.call(exports, exports, require, module, filename, directory, meta, this.#onLoop);
+    return code.call(
+      exports,
+      exports,
+      require,
+      module,
+      filename,
+      directory,
+      meta,
+      this.#onLoop,
+      watchGrowth,
+    );
   }
 
   #require(name: string, from: string): unknown {
@@ -170,7 +182,7 @@ function compile(text: string, filename: string, isEntry: boolean): Compiled {
   } catch (error) {
     throw syntaxError(error as Error, filename);
   }
-  const head = `(${isEntry ? 'async ' : ''}function(exports,require,module,__filename,__dirname,__meta,__loop){`;
+  const head = `(${isEntry ? 'async ' : ''}function(exports,require,module,__filename,__dirname,__meta,__loop,__grow){`;
   // Indirect eval: a scope of its own, and the learner's own line numbers.
   // biome-ignore lint/security/noGlobalEval: running the learner's program is what this worker is for
   const evaluate = globalThis.eval;

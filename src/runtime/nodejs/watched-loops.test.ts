@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { watchGrowth } from './growth-watch.ts';
 import { createLoopWatch, withWatchedLoops } from './watched-loops.ts';
 
 /** Runs a program and returns what it returns, and how many rounds its loops made. */
@@ -8,8 +9,8 @@ function run(source: string) {
     rounds += 1;
   };
   // biome-ignore lint/security/noGlobalEval: the text is this test's own
-  const program = globalThis.eval(`(function(__loop){${withWatchedLoops(source)}\n})`);
-  return { result: program(count), rounds };
+  const program = globalThis.eval(`(function(__loop,__grow){${withWatchedLoops(source)}\n})`);
+  return { result: program(count, watchGrowth), rounds };
 }
 
 test('a watched program does the same, in the same lines', () => {
@@ -38,4 +39,27 @@ test('a loop that never pauses ends after five seconds; one that pauses does not
   for (const task of tasks.splice(0)) task();
   rounds(4_900);
   expect(() => rounds(200)).toThrow('this loop has run for 5 s without a pause');
+});
+
+test('a watched program fills its collections as before', () => {
+  const source = `const all = [], map = new Map();
+class Tags extends Set { add(tag) { return super.add(tag); } }
+const next = () => { all.push('once'); return all; };
+for (const n of [1, 2]) all.push(n, map.set(n, () => n).size, /* last */)
+all.push(); all.push(...new Tags('ab')); next().push(0);
+all.push({ get lazy() { throw new Error('read'); } }); all.pop();
+return all;`;
+  expect(run(source).result).toEqual([1, 1, 2, 2, 'a', 'b', 'once', 0]);
+});
+
+test.each([
+  ['[]', 'all.push(large)'],
+  ['new Map()', 'all.set(i, { value: large })'],
+  ['new Set()', 'all.add([large])'],
+])('%s may hold half a GiB, but not two', (collection, add) => {
+  const fill = (mebibytes: number) =>
+    run(`const all = ${collection}, large = new Uint8Array(2 ** 20);
+for (let i = 0; i < ${mebibytes}; i++) ${add};`);
+  expect(fill(512).rounds).toBe(512);
+  expect(() => fill(2048)).toThrow('out of memory');
 });

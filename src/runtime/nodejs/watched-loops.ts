@@ -2,14 +2,16 @@ import { parser } from '@lezer/javascript';
 
 const typeScript = parser.configure({ dialect: 'ts' });
 
+type SyntaxNode = ReturnType<typeof typeScript.parse>['topNode'];
+
 interface Insertion {
   readonly at: number;
   readonly text: string;
 }
 
 /**
- * Puts a call of `__loop` at the start of each loop's body. Lines stay where they are, so that errors name the
- * learner's own. Text with a syntax error is returned as it is: the compiler says more about it.
+ * Puts a call of `__loop` at the start of each loop's body, and one of `__grow` around each value that is added to a
+ * collection. Lines keep their numbers. Text with a syntax error is returned unchanged, because the compiler reports it.
  */
 export function withWatchedLoops(source: string): string {
   const insertions: Insertion[] = [];
@@ -17,6 +19,7 @@ export function withWatchedLoops(source: string): string {
   typeScript.parse(source).iterate({
     enter({ name, node, type }) {
       if (type.isError) isValid = false;
+      if (name === 'ArgList') insertions.push(...aroundAddedValue(source, node));
       if (!/^(For|While|Do)Statement$/.test(name)) return;
       const body = name === 'DoStatement' ? node.firstChild?.nextSibling : node.lastChild;
       if (!body) return;
@@ -32,6 +35,18 @@ export function withWatchedLoops(source: string): string {
     copied = at;
   }
   return result + source.slice(copied);
+}
+
+/** Turns `all.push(x)` into `all.push(__grow(all,x))`. The collection must be a name, because it is evaluated twice. */
+function aroundAddedValue(source: string, list: SyntaxNode): readonly Insertion[] {
+  const callee = source.slice(list.parent?.from, list.from);
+  const [, collection] = /^(?!super\.)([\w$.#]+)\.(?:push|unshift|add|set)$/.exec(callee) ?? [];
+  const value = list.getChildren('Expression').at(-1);
+  if (collection === undefined || value === undefined || list.getChild('Spread')) return [];
+  return [
+    { at: value.from, text: `__grow(${collection},` },
+    { at: value.to, text: ')' },
+  ];
 }
 
 /** A program that runs so long without a pause has a loop that never ends, or is about to fill the memory. */

@@ -98,6 +98,7 @@ describe('a program in the editor, with the network off', () => {
     await page.evaluate("lab.solve('group')");
     await page.locator('.diff-added', { hasText: "Materialized.as('counts')" }).waitFor();
     await storeShows('same');
+    expect(await exec(`cat ${wordCount}`)).toContain('.filter(');
     expect(await problemsOf(page)).toEqual([]);
     await page.getByRole('button', { name: 'Undo' }).press('Enter');
     expect(await exec(`cat ${wordCount}`)).toBe('my attempt');
@@ -121,19 +122,22 @@ describe('a program in the editor, with the network off', () => {
       'globalTable',
       'new StreamsBuilder()',
     ],
-  ] as const)('completes and explains the names of %s', async ([module, name, code, completion, hint]) => {
-    await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+a');
-    await page.keyboard.insertText(`import { ${name} } from '${module}';\n${code}`);
-    await page.keyboard.press('Control+Space');
-    await page.getByRole('option', { name: completion }).waitFor();
-    await page.keyboard.press('Escape');
-    await page
-      .locator('.cm-line')
-      .last()
-      .hover({ position: { x: 55, y: 10 } });
-    await page.locator('.type-hint', { hasText: hint }).waitFor();
-    await page.mouse.move(0, 0);
-  });
+  ] as const)(
+    'completes and explains the names of %s',
+    async ([module, name, code, completion, hint]) => {
+      await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+a');
+      await page.keyboard.insertText(`import { ${name} } from '${module}';\n${code}`);
+      await page.keyboard.press('Control+Space');
+      await page.getByRole('option', { name: completion }).waitFor();
+      await page.keyboard.press('Escape');
+      await page
+        .locator('.cm-line')
+        .last()
+        .hover({ position: { x: 55, y: 10 } });
+      await page.locator('.type-hint', { hasText: hint }).waitFor();
+      await page.mouse.move(0, 0);
+    },
+  );
 });
 
 /** Programs that would freeze or end a page, and what the terminal then says. */
@@ -146,7 +150,12 @@ const troubles = {
   floods: { code: 'for (;;) console.log("flood");', says: /without a pause/ },
   allocates: {
     code: 'const all = []; for (;;) all.push({ record: [all.length] });',
-    says: /this loop has run for 5 s without a pause/,
+    // The speed of the machine decides which limit comes first.
+    says: /(this loop has run for 5 s without a pause|out of memory)/,
+  },
+  hoards: {
+    code: 'const all = []; setInterval(() => all.push(new Array(1e7).fill(0.5)), 0);',
+    says: /out of memory/,
   },
 };
 
