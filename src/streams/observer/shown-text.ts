@@ -38,6 +38,10 @@ function objectText(value: object): string {
   if ('timestamp' in value && 'value' in value && typeof value.value === 'function') {
     return shownValue(value.value());
   }
+  // An update of a KTable, as Java prints it.
+  if ('newValue' in value && 'oldValue' in value) {
+    return `(${shownValue(value.newValue)}<-${shownValue(value.oldValue)})`;
+  }
   const isPlain = Array.isArray(value) || value.toString === Object.prototype.toString;
   return isPlain ? JSON.stringify(value) : String(value);
 }
