@@ -87,6 +87,8 @@ test('reports edges and stores, and reads the internal topics once a panel is op
     ['words-counts-repartition', 10, { partition: 0, offset: 11, key: 'a', value: 'a' }],
     ['words-counts-changelog', 10, { partition: 0, offset: 11, key: 'a', value: '11' }],
   ]);
+  // A commit purges the repartition topic.
+  expect((await after(30_000)).topics.map(({ records }) => records.length)).toEqual([0, 10]);
 });
 
 test('a step processes one record, and steps follow a line to the end before the next line', async () => {

@@ -11,6 +11,7 @@ import { shownBytes } from './shown-text.ts';
 
 const recordsPerPartition = 10;
 const pollMs = 100;
+const earliest = -2;
 const latest = -1;
 
 /** Reads the newest records of topics from the cluster. It skips the older records of a busy topic. */
@@ -63,14 +64,26 @@ export class TopicTails {
     await this.#consumer.close();
   }
 
-  /** Returns false if no partition has new records. */
+  /** Also forgets records that the broker has deleted. Returns false if no partition has new records. */
   async #seekToTails(): Promise<boolean> {
     const consumer = this.#consumer;
-    const asked = consumer.assignment.map((each) => ({ ...each, timestamp: latest }));
+    const offsetsAt = (timestamp: number) => {
+      const asked = consumer.assignment.map((each) => ({ ...each, timestamp }));
+      return this.#admin.listOffsets(asked, consumer.config.isolation);
+    };
+    const starts = new Map(
+      (await offsetsAt(earliest)).map((each) => [formatTopicPartition(each), each.offset]),
+    );
     let isBehind = false;
-    for (const end of await this.#admin.listOffsets(asked, consumer.config.isolation)) {
+    for (const end of await offsetsAt(latest)) {
+      const name = formatTopicPartition(end);
+      const start = starts.get(name) ?? 0;
+      this.#records.set(
+        name,
+        this.#recordsOf(end).filter(({ offset }) => start <= offset),
+      );
       const position = consumer.position(end) ?? -1;
-      const tail = Math.max(0, end.offset - recordsPerPartition);
+      const tail = Math.max(start, end.offset - recordsPerPartition);
       if (position < tail) consumer.seek(end, tail);
       if (position < end.offset) isBehind = true;
     }
