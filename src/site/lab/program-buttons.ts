@@ -61,10 +61,7 @@ export class ProgramButtons {
     if (this.#program === undefined) return;
     const { machine, path, editor } = this.#program;
     this.status.textContent = '';
-    // Stops first. Otherwise the save would restart the program, and it would start twice.
-    await this.#runner.stop(machine, path);
-    await editor.save();
-    await this.#runner.run(machine, path);
+    await this.#runner.run(machine, path, () => editor.save());
   }
 
   async #end(): Promise<void> {

@@ -2,7 +2,9 @@ import type { Sandbox } from '../../runtime/provider.ts';
 import type { TerminalCommand } from './running-lab.ts';
 
 /** How long a program may take to react to Ctrl-C before it is killed. */
-const patienceMs = 700;
+const stopPatienceMs = 700;
+/** A restart waits longer. A killed consumer stays in its group, and the new one would wait 45 s for it. */
+const restartPatienceMs = 3000;
 const pollMs = 25;
 /** Programs run here, so that the first terminal stays free for commands. */
 const programTerminal = 2;
@@ -15,6 +17,8 @@ export class ProgramRunner {
   readonly #runInTerminal: (command: TerminalCommand) => unknown;
   /** Files that are run again after a save. */
   readonly #watched = new Set<string>();
+  /** Files whose old program is ending. A second request would start them twice. */
+  readonly #starting = new Set<string>();
 
   constructor(sandbox: () => Sandbox, runInTerminal: (command: TerminalCommand) => unknown) {
     this.#sandbox = sandbox;
@@ -28,9 +32,20 @@ export class ProgramRunner {
       .catch(() => {});
   }
 
-  async run(machine: string, path: string): Promise<void> {
-    await this.#end(machine, path);
-    this.#watched.add(`${machine}:${path}`);
+  /** Calls `save` while no program runs, because a save restarts a running program. */
+  async run(machine: string, path: string, save?: () => Promise<void>): Promise<void> {
+    const key = `${machine}:${path}`;
+    if (this.#starting.has(key)) return;
+    this.#starting.add(key);
+    this.#watched.add(key);
+    try {
+      await this.#end(machine, path, restartPatienceMs);
+      await save?.();
+    } finally {
+      this.#starting.delete(key);
+    }
+    // The learner may have pressed Stop meanwhile.
+    if (!this.#watched.has(key)) return;
     const command = `node ${path.replace('/home/learner/', '~/')}`;
     this.#runInTerminal({
       machine,
@@ -49,11 +64,11 @@ export class ProgramRunner {
 
   async stop(machine: string, path: string): Promise<StopOutcome> {
     this.#watched.delete(`${machine}:${path}`);
-    return await this.#end(machine, path);
+    return await this.#end(machine, path, stopPatienceMs);
   }
 
   /** SIGINT first. A loop that never ends keeps the program from seeing it, so SIGKILL follows. */
-  async #end(machine: string, path: string): Promise<StopOutcome> {
+  async #end(machine: string, path: string, patienceMs: number): Promise<StopOutcome> {
     const pids = await this.#pids(machine, path);
     if (pids.length === 0) return 'not-running';
     const send = async (signal: 'SIGINT' | 'SIGKILL') => {
