@@ -39,7 +39,12 @@ const MUTANT_SEEDS = 1000;
  * A finished seed leaves almost no live objects, so a large young generation needs little garbage
  * collection. One thread for it is enough, because all cores are busy.
  */
-const WORKER_OPTIONS = ['--max-semi-space-size=64', '--single-threaded-gc'];
+const WORKER_OPTIONS = [
+  '--min-semi-space-size=128',
+  '--max-semi-space-size=128',
+  '--initial-old-space-size=1000',
+  '--single-threaded-gc',
+];
 const PROGRESS_EVERY_MS = 10_000;
 
 if (process.send === undefined) await main();
