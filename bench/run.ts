@@ -52,7 +52,7 @@ const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Na
     return measureStreams('reason' in kafkaStreams ? undefined : kafkaStreams, load);
   },
   tabStreams: () => measureTabStreams(records / 2),
-  groups: () => measureGroups(oracle, isQuick ? 50 : 300),
+  groups: () => measureGroups(oracle, isQuick ? 20 : 100),
   embedded: measureEmbedded,
   monitor: () => measureMonitor(isQuick ? 100 : 1_000),
   monitorTab: () => measureMonitorTab(records / 5),
