@@ -65,7 +65,7 @@ async function outputOf(engine: StreamsEngine, application: ApplicationName): Pr
     'statestore.cache.max.bytes': '0',
     'commit.interval.ms': '100',
     '__emit.interval.ms.kstreams.windowed.aggregation__': '0',
-    // Java's window store in memory deletes windows before it has emitted them.
+    // Both engines keep their stores on disk.
     'default.dsl.store': 'rocksDB',
   });
   await instance.running();
