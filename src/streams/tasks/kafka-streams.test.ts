@@ -414,3 +414,37 @@ test('SHUTDOWN_APPLICATION stops all instances', async () => {
     expect.stringContaining('Exception caught in process'),
   ]);
 });
+
+test('a source with the reset policy latest skips old records, until it has committed an offset', async () => {
+  await createTopics();
+  const builder = new StreamsBuilder();
+  const consumed = Consumed.with(Serdes.String(), Serdes.String()).withOffsetResetPolicy('latest');
+  builder.stream('inputTopic', consumed).to('outputTopic');
+  const topology = builder.build();
+  for (const run of [1, 2]) {
+    await produce(`before ${run}`);
+    const streams = application('app', {}, topology);
+    await cluster.run(streams.start());
+    await cluster.scheduler.advance(5000);
+    await produce(`during ${run}`);
+    await cluster.scheduler.advance(1000);
+    await cluster.run(streams.close());
+  }
+  expect(await values(3)).toEqual(['during 1', 'before 2', 'during 2']);
+});
+
+test('a task that waits for one partition buffers few records of the other', async () => {
+  await createTopics();
+  await produce(...'abcdef');
+  const builder = new StreamsBuilder();
+  builder.stream(['inputTopic', 'outputTopic']).foreach(() => {});
+  const settings = {
+    'max.task.idle.ms': 60_000,
+    'max.poll.records': 1,
+    'buffered.records.per.partition': 2,
+  };
+  const streams = application('app', settings, builder.build());
+  await cluster.run(streams.start());
+  await cluster.scheduler.advance(5000);
+  expect(streams.tasks[0]?.waitingRecords('inputTopic', 0)).toBe(2);
+});

@@ -1,8 +1,4 @@
-import type { Consumer } from '../../client/consumer/consumer.ts';
 import type { StreamTask } from './stream-task.ts';
-
-/** Java's default of `buffered.records.per.partition`. */
-const bufferedRecordsMax = 1000;
 
 /** The pause of an instance (KIP-834). All its threads share it. */
 export class Pause {
@@ -21,16 +17,6 @@ export class Pause {
         task.punctuateStreamTime();
       }
     }
-  }
-}
-
-/** Stops fetching the partitions that have many waiting records, and resumes the others. */
-export function limitWaitingRecords(consumer: Consumer, tasks: readonly StreamTask[]): void {
-  for (const each of consumer.assignment) {
-    const isFull = (task: StreamTask) =>
-      bufferedRecordsMax <= task.waitingRecords(each.topic, each.partition);
-    if (tasks.some(isFull)) consumer.pause([each]);
-    else consumer.resume([each]);
   }
 }
 

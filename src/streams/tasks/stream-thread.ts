@@ -11,13 +11,14 @@ import { ThreadCache } from '../state/thread-cache.ts';
 import { restoreStores } from './changelog-reader.ts';
 import { taskCountOf } from './internal-topics.ts';
 import { commitFailure, LiveCollector } from './live-collector.ts';
-import { limitWaitingRecords, type Pause } from './pause.ts';
+import type { Pause } from './pause.ts';
 import { type SourceOffset, StreamTask } from './stream-task.ts';
 import type { StreamsSettings } from './streams-config.ts';
 import type { StreamsHost } from './streams-host.ts';
 import type { StreamsMetadataState } from './streams-metadata.ts';
 import { taskAssignor } from './task-assignor.ts';
 import type { TaskEnvironment } from './task-context.ts';
+import { applyResetPolicies, limitWaitingRecords } from './task-inputs.ts';
 import { type ThreadClients, threadClients } from './thread-clients.ts';
 import type { PreparedTopics } from './topic-manager.ts';
 
@@ -70,7 +71,6 @@ export class StreamThread {
   #lock: Promise<unknown> = Promise.resolve();
   #committedAtMs: number;
   #isStopping = false;
-  #wasPaused = false;
   readonly #positionOf = (partition: TopicPartition) => this.#collector.positionOf(partition);
 
   /** Throws ConfigError. */
@@ -164,15 +164,13 @@ export class StreamThread {
 
   /** A paused thread still polls and commits, so it stays in the group. */
   async #processUnlessPaused(): Promise<void> {
-    const { pause } = this.#options;
+    const { pause, settings } = this.#options;
     if (pause.isOn) pause.takeSteps(this.#tasks);
     else {
       await this.#processAll();
       for (const task of this.#tasks) task.punctuateSystemTime();
     }
-    if (pause.isOn) limitWaitingRecords(this.#consumer, this.#tasks);
-    else if (this.#wasPaused) this.#consumer.resume(this.#consumer.assignment);
-    this.#wasPaused = pause.isOn;
+    limitWaitingRecords(this.#consumer, this.#tasks, settings.bufferedRecordsPerPartition);
   }
 
   async #processAll(): Promise<void> {
@@ -326,7 +324,9 @@ export class StreamThread {
 
   async #restore(tasks: readonly StreamTask[]): Promise<void> {
     this.#restoring = tasks;
-    const committed = await this.#consumer.committed(tasks.flatMap((task) => task.partitions));
+    const partitions = tasks.flatMap((task) => task.partitions);
+    const committed = await this.#consumer.committed(partitions);
+    applyResetPolicies(this.#consumer, this.#options.topics.plan, partitions, committed);
     await restoreStores(this.#options.host, this.#clients.restore, tasks, committed);
     for (const task of tasks) task.start(committed);
     this.#tasks = [...this.#tasks, ...tasks];
