@@ -41,11 +41,10 @@ export interface TabStreamsFigures {
   readonly firstOutputMs: readonly number[];
   /** The time from saving an edit to the first count of the new program. */
   readonly afterEditMs: readonly number[];
-  /**
-   * The time from a click on *Stop* to the end of an endless loop, for each run. Results from before
-   * 22 December 2026 do not have it.
-   */
-  readonly stopLoopMs?: readonly number[];
+  /** The time from *Stop* to the end of an endless loop, for each run. */
+  readonly stopLoopMs: readonly number[];
+  /** The same for a program that prints without end. */
+  readonly stopFloodMs: readonly number[];
   readonly words: number;
   /** From a click on *Run* until all counts are in the output topic. */
   readonly wordsPerSecond: number;

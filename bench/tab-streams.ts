@@ -19,8 +19,10 @@ export function measureTabStreams(words: number): Promise<TabStreamsFigures | { 
     await exec(page, `kafka-topics.sh ${bootstrap} --create --topic outputTopic`);
     const { firstOutputMs, afterEditMs } = await measureStarts(page);
     const wordsPerSecond = await measureThroughput(page, words);
-    const stopLoopMs = await measureStop(page);
-    return { firstOutputMs, afterEditMs, stopLoopMs, words, wordsPerSecond };
+    const stopLoopMs = await measureStop(page, 'loop.ts', 'for (;;);');
+    const flood = "setInterval(() => { for (let i = 0; i < 1000; i++) console.log('busy now'); });";
+    const stopFloodMs = await measureStop(page, 'flood.ts', flood);
+    return { firstOutputMs, afterEditMs, stopLoopMs, stopFloodMs, words, wordsPerSecond };
   });
 }
 
@@ -82,22 +84,24 @@ function producer(file: string, records: number, perSecond: number): string {
   return `kafka-producer-perf-test.sh --topic inputTopic --num-records ${records} --payload-file ${file} --throughput ${perSecond} --producer-props bootstrap.servers=worker1:9092`;
 }
 
-/** Returns how long *Stop* takes to end an endless loop that ignores Ctrl-C, in ms for each run. */
-async function measureStop(page: Page): Promise<readonly number[]> {
-  const path = '/home/learner/busy.ts';
-  const code = "process.on('SIGINT', () => {}); console.log('busy now'); for (;;);";
+/** Returns how long *Stop* takes to end a program that ignores Ctrl-C, in ms for each run. */
+async function measureStop(page: Page, name: string, trouble: string): Promise<readonly number[]> {
+  const path = `/home/learner/${name}`;
+  const code = `process.on('SIGINT', () => {}); console.log('busy now'); ${trouble}`;
   await page.evaluate(`lab.files.write('worker1', '${path}', ${JSON.stringify(code)})`);
-  await page.evaluate(`lab.type("worker1", "vi ${path}\\n")`);
-  await page.getByRole('textbox', { name: `worker1:${path}` }).waitFor();
+  await page.evaluate(`lab.openFile('worker1', '${path}')`);
+  const until = (condition: string) => page.waitForFunction(condition, undefined, { polling: 20 });
   const stopMs: number[] = [];
-  for (let run = 1; run <= times; run++) {
+  for (let run = 0; run < times; run++) {
     await programButton(page, 'Run').click();
-    const runsNow = `lab.screen("worker1-2").split("\\nbusy now").length > ${run}`;
-    await page.waitForFunction(runsNow, undefined, { timeout: 20_000 });
+    await until("lab.screen('worker1-2').trimEnd().endsWith('busy now')");
+    await programButton(page, 'Stop').focus();
+    await page.waitForTimeout(500);
     const startMs = performance.now();
-    await programButton(page, 'Stop').click();
-    await page.locator('.program-status').filter({ hasText: 'busy.ts did not react' }).waitFor();
+    await page.keyboard.press('Enter');
+    await until("document.querySelector('.program-status').textContent.includes('did not react')");
     stopMs.push(performance.now() - startMs);
+    await until("lab.screen('worker1-2').trimEnd().endsWith('$')");
   }
   return stopMs;
 }
