@@ -5,6 +5,8 @@ editorFiles: [/home/learner/wordcount/WordCount.ts]
 start:
   - kafka-storage.sh format --ignore-formatted -t $(kafka-storage.sh random-uuid) -c $KAFKA_HOME/config/kraft/server.properties
   - kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties --override group.initial.rebalance.delay.ms=0
+  # The first request for a group creates __consumer_offsets. Otherwise the first Run would wait for its 50 partitions.
+  - kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group streams-wordcount > /dev/null 2>&1 || true
 steps:
   topics:
     checks:
