@@ -31,6 +31,8 @@ const streams = new KafkaStreams(builder.build(), {
   // After a crash or a reload of the page, Kafka waits this long for the old program.
   'consumer.session.timeout.ms': 6000,
   'consumer.heartbeat.interval.ms': 1000,
+  // Records since the last commit are processed again then. The default is 30 seconds.
+  'commit.interval.ms': 500,
   'default.key.serde': text,
   'default.value.serde': text,
   // The time of a record is the time of its sale, not the time at which it was sent.
