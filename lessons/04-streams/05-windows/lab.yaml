@@ -27,7 +27,8 @@ steps:
         exec: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic sales-per-minute --from-beginning --timeout-ms 2000 --property print.key=true | grep '^10:00 tea' | tail -n 1
         expect: {match: '^10:00 tea\t2 sold$'}
     solution:
-      - echo '10:00:55 tea' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
+      # The coffee tells the time to a program that has started again since the last step.
+      - printf '10:01:10 coffee\n10:00:55 tea\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
       - sleep 2
   grace:
     checks:
