@@ -1,3 +1,4 @@
+import { deferred } from '../base/deferred.ts';
 import type { SocketAddress } from '../base/network.ts';
 import type { Controller } from '../controller/controller.ts';
 import { assembleServices, startLogTicks } from './broker-assembly.ts';
@@ -37,6 +38,7 @@ export class BrokerServer {
   #router: RequestRouter<BrokerServices> | undefined;
   #listeners: NodeListeners | undefined;
   #ticks: { dispose(): void } | undefined;
+  readonly #cancellation = deferred<void>();
   #isCancelled = false;
   #isAbandoned = false;
 
@@ -121,13 +123,16 @@ export class BrokerServer {
       addresses,
     };
     await this.#lifecycle.start(registrationOf(this.#config, this.#ports.random, identity));
-    await services.replicas.caughtUp();
+    // The replicas wait for this broker's registration, which never comes after `cancelStart`.
+    await Promise.race([services.replicas.caughtUp(), this.#cancellation.promise]);
+    if (this.#isCancelled) return;
     this.#ticks = startLogTicks(services, this.#ports.files);
   }
 
   /** Cancels a running `start`. It resolves soon, and the broker is then unusable. */
   cancelStart(): void {
     this.#isCancelled = true;
+    this.#cancellation.resolve();
     this.#lifecycle.dispose();
   }
 

@@ -167,6 +167,17 @@ test('a node alone of three waits for a quorum, and stops when it is told to', a
   await cluster.run(starting.then((node) => node.ended));
 });
 
+test('a node stops while the controller still refuses its registration', async () => {
+  const cluster = await startTestCluster({ nodes: 3 });
+  const killed = (activeOf(cluster) % 3) + 1;
+  await cluster.crash(killed);
+  const starting = cluster.machine(killed).start();
+  const isRefused = () => cluster.logLines.some((line) => line.includes('DUPLICATE_BROKER'));
+  await cluster.until(isRefused, 5_000);
+  cluster.machine(killed).cancelStart();
+  await cluster.run(starting.then((node) => node.ended));
+});
+
 test('old forms of requests are passed on in the form that the controller knows', async () => {
   const cluster = await startTestCluster({ nodes: 3 });
   const client = clientOf(cluster, (activeOf(cluster) % 3) + 1);
