@@ -58,6 +58,13 @@ export async function copyTransactions(
     producer.stop();
     await producing;
     return await compare(bootstrap);
+  } catch (error) {
+    const logs = cluster.nodeIds.map(
+      (id) => `node ${id}:\n${cluster.node(id).output.slice(-4000)}`,
+    );
+    throw new Error(`The copy has failed. The logs end with:\n${logs.join('\n')}`, {
+      cause: error,
+    });
   } finally {
     copying?.kill();
     await cluster.dispose();
@@ -86,6 +93,8 @@ async function compare(bootstrap: string): Promise<CopyTransactionsReport> {
 /** `TransactionalCopy.java` in a process of its own. */
 class Copying {
   copied = 0;
+  /** The end of the client's error output. */
+  #errors = '';
   readonly #process: ChildProcess;
   readonly #exitTask = atExit(() => this.#process.kill('SIGKILL'));
 
@@ -95,15 +104,17 @@ class Copying {
       const [, count] = /copied (\d+)\n$/.exec(chunk.toString()) ?? [];
       if (count !== undefined) this.copied = Number(count);
     });
-    this.#process.stderr?.resume();
+    this.#process.stderr?.on('data', (chunk: Buffer) => {
+      this.#errors = (this.#errors + chunk.toString()).slice(-2000);
+    });
   }
 
   /** Resolves when another transaction was committed. */
   async progress(): Promise<void> {
     const before = this.copied;
     await eventually(
-      () => this.copied,
-      (copied) => before < copied,
+      () => ({ copied: this.copied, errors: this.#errors }),
+      ({ copied }) => before < copied,
       progressWithinMs,
     );
   }
