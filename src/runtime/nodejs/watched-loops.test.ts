@@ -48,12 +48,14 @@ const next = () => { all.push('once'); return all; };
 for (const n of [1, 2]) all.push(n, map.set(n, () => n).size, /* last */)
 all.push(); all.push(...new Tags('ab')); next().push(0);
 all.push({ get lazy() { throw new Error('read'); } }); all.pop();
+for (const n of [0, 1]) all[n] = all[2] += n
 return all;`;
-  expect(run(source).result).toEqual([1, 1, 2, 2, 'a', 'b', 'once', 0]);
+  expect(run(source).result).toEqual([2, 3, 3, 2, 'a', 'b', 'once', 0]);
 });
 
 test.each([
   ['[]', 'all.push(large)'],
+  ['[]', 'all[i] = large'],
   ['new Map()', 'all.set(i, { value: large })'],
   ['new Set()', 'all.add([large])'],
 ])('%s may hold half a GiB, but not two', (collection, add) => {

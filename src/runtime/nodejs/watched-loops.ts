@@ -20,6 +20,8 @@ export function withWatchedLoops(source: string): string {
     enter({ name, node, type }) {
       if (type.isError) isValid = false;
       if (name === 'ArgList') insertions.push(...aroundAddedValue(source, node));
+      // An assignment may end a loop's body. Its bracket must close first.
+      if (name === 'AssignmentExpression') insertions.unshift(...aroundAssignedValue(source, node));
       if (!/^(For|While|Do)Statement$/.test(name)) return;
       const body = name === 'DoStatement' ? node.firstChild?.nextSibling : node.lastChild;
       if (!body) return;
@@ -43,6 +45,21 @@ function aroundAddedValue(source: string, list: SyntaxNode): readonly Insertion[
   const [, collection] = /^(?!super\.)([\w$.#]+)\.(?:push|unshift|add|set)$/.exec(callee) ?? [];
   const value = list.getChildren('Expression').at(-1);
   if (collection === undefined || value === undefined || list.getChild('Spread')) return [];
+  return around(value, collection);
+}
+
+/** Turns `all[i] = x` into `all[i] = __grow(all,x)`. */
+function aroundAssignedValue(
+  source: string,
+  { firstChild: target, lastChild: value }: SyntaxNode,
+): readonly Insertion[] {
+  if (target === null || value === null) return [];
+  const [, collection] =
+    /^(?!super\b)([\w$.#]+)\[[^\]]*\]$/.exec(source.slice(target.from, target.to)) ?? [];
+  return collection === undefined ? [] : around(value, collection);
+}
+
+function around(value: SyntaxNode, collection: string): readonly Insertion[] {
   return [
     { at: value.from, text: `__grow(${collection},` },
     { at: value.to, text: ')' },
