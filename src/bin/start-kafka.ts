@@ -42,6 +42,10 @@ export interface EmbeddedKafka {
   readonly bootstrapServers: string;
   /** The port of each broker's listener for guests, on this machine. Empty without `guests`. */
   readonly guestPorts: readonly number[];
+  /** Stops one broker like a crash. Node ids start at 1. */
+  kill(nodeId: number): Promise<void>;
+  /** Starts a broker again, on its old ports and logs. Kills it first if it runs. */
+  restart(nodeId: number): Promise<void>;
   /** Stops all brokers. May be called more than once. */
   stop(): Promise<void>;
 }
@@ -86,7 +90,7 @@ export async function startKafka(options: KafkaOptions = {}): Promise<EmbeddedKa
   const ports = { files, network, clock, scheduler, random, codecs, logger, process: ctx };
   const clusterId = newUuid(random);
   const failed = new AbortController();
-  const starting = addresses.map(async (address): Promise<RunningNode> => {
+  const start = async (address: BrokerAddress): Promise<RunningNode> => {
     const { nodeId } = address;
     const logDir = `${options.folder ?? '/kafka'}/${nodeId}`;
     if ((await readMetaProperties(files, logDir)) === undefined) {
@@ -98,7 +102,8 @@ export async function startKafka(options: KafkaOptions = {}): Promise<EmbeddedKa
       ...options.properties,
     };
     return await startNode(ports, properties, failed.signal);
-  });
+  };
+  const starting = addresses.map(start);
   const nodes = await Promise.all(starting).catch(async (error: unknown) => {
     failed.abort();
     for (const node of await Promise.allSettled(starting)) {
@@ -117,9 +122,28 @@ export async function startKafka(options: KafkaOptions = {}): Promise<EmbeddedKa
     if (!known.has(name)) await admin.createTopic(topic);
   }
   admin.close();
-  const stop = async () => void (await Promise.all(nodes.map((node) => node.stop())));
   const guestPorts = addresses.flatMap(({ guestPort }) => guestPort ?? []);
-  return { bootstrapServers, guestPorts, stop };
+  return { bootstrapServers, guestPorts, ...controlsOf(nodes, addresses, start) };
+}
+
+function controlsOf(
+  nodes: RunningNode[],
+  addresses: readonly BrokerAddress[],
+  start: (address: BrokerAddress) => Promise<RunningNode>,
+): Pick<EmbeddedKafka, 'kill' | 'restart' | 'stop'> {
+  const of = <T>(all: readonly T[], nodeId: number): T => {
+    const found = all[nodeId - 1];
+    if (found === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
+    return found;
+  };
+  return {
+    kill: async (nodeId) => await of(nodes, nodeId).kill(),
+    async restart(nodeId) {
+      await of(nodes, nodeId).kill();
+      nodes[nodeId - 1] = await start(of(addresses, nodeId));
+    },
+    stop: async () => void (await Promise.all(nodes.map((node) => node.stop()))),
+  };
 }
 
 /** Returns whether the listener for clients, `PLAINTEXT`, uses another protocol than its name says. */

@@ -38,6 +38,8 @@ export interface RunningNode {
   intercept(apiKey: number, interceptor: Interceptor | undefined): void;
   /** Controlled shutdown: hands over leadership, then flushes and closes everything. May be called more than once. */
   stop(): Promise<void>;
+  /** Stops like a crash: hands over nothing and flushes no partition. The next start recovers the logs. */
+  kill(): Promise<void>;
 }
 
 const source = 'kafka.server.KafkaRaftServer';
@@ -69,7 +71,7 @@ export async function startNode(
   }
   const unlock = await lockLogDirs(ports, directories);
   const node = new KafkaNode(ports, config, logDirs);
-  void node.ended.then(unlock);
+  node.unlocked = node.ended.then(unlock);
   const stop = () => {
     node.stop().catch((error: unknown) => {
       ports.logger.log('ERROR', source, 'Fatal error during shutdown', error);
@@ -124,6 +126,8 @@ class KafkaNode implements RunningNode {
   readonly clusterId: string;
   readonly addresses = new Map<string, SocketAddress>();
   readonly ended: Promise<'stopped' | 'failed'>;
+  /** Resolves when another node can use the log directories. */
+  unlocked: Promise<void> | undefined;
   readonly #ports: BrokerPorts;
   readonly #config: KafkaConfig;
   readonly #directoryIds: ReadonlyMap<string, string>;
@@ -187,6 +191,22 @@ class KafkaNode implements RunningNode {
       },
     );
     return this.#stopping;
+  }
+
+  kill(): Promise<void> {
+    this.#hasFailed = true;
+    this.#stopping ??= this.#kill();
+    return this.#stopping;
+  }
+
+  /** Also closes the files of the partitions, because the process lives on. */
+  async #kill(): Promise<void> {
+    await this.abandon();
+    const replicas = this.#brokerServer?.services?.replicas;
+    await replicas?.caughtUp();
+    for (const log of replicas?.logs.logs ?? []) await log.abandon();
+    this.#end('failed');
+    await this.unlocked;
   }
 
   /** Stops immediately, without controlled shutdown. Only closes the metadata log and the connections. */
