@@ -11,6 +11,8 @@ export interface ScramUpsertion {
   readonly mechanism: ScramMechanism;
   readonly iterations: number;
   readonly password: string;
+  /** A faster PBKDF2 of the host, for a process that creates many users. */
+  readonly salter?: typeof saltPassword;
 }
 
 export interface ScramDescription {
@@ -30,11 +32,13 @@ export async function alterScramCredentials(
     readonly deletions: readonly ScramMechanism[];
   },
 ): Promise<void> {
-  const upsertions = changes.upsertions.map(({ mechanism, iterations, password }) => {
-    const salt = admin.client.ports.random.bytes(saltBytes);
-    const saltedPassword = saltPassword(mechanism, password, { salt, iterations });
-    return { name, mechanism: mechanism.type, iterations, salt, saltedPassword };
-  });
+  const upsertions = changes.upsertions.map(
+    ({ mechanism, iterations, password, salter = saltPassword }) => {
+      const salt = admin.client.ports.random.bytes(saltBytes);
+      const saltedPassword = salter(mechanism, password, { salt, iterations });
+      return { name, mechanism: mechanism.type, iterations, salt, saltedPassword };
+    },
+  );
   const deletions = changes.deletions.map(({ type }) => ({ name, mechanism: type }));
   const message = { upsertions, deletions };
   const apiName = 'alterUserScramCredentials';

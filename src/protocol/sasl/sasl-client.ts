@@ -19,6 +19,8 @@ export interface SaslCredentials {
   readonly mechanism: string;
   readonly username: string;
   readonly password: string;
+  /** A faster PBKDF2 of the host, for a process that logs in many users. */
+  readonly salter?: typeof saltPassword;
 }
 
 /** The server did not prove that it knows the user, or it does not follow the mechanism. */
@@ -105,7 +107,8 @@ class ScramClient implements SaslClient {
       );
     }
     const key = { salt, iterations };
-    const salted = saltPassword(this.#mechanism, this.#credentials.password, key);
+    const { password, salter = saltPassword } = this.#credentials;
+    const salted = salter(this.#mechanism, password, key);
     const withoutProof = `c=biws,r=${nonce}`;
     const authMessage = `${this.#firstBare},${serverFirst},${withoutProof}`;
     const { serverKey } = scramCredential(this.#mechanism, salted, key);
