@@ -53,7 +53,7 @@ async function tortureStreams(): Promise<boolean> {
   return 0 < least.duplicates;
 }
 
-/** Returns whether every check of a learner was counted once. */
+/** Returns whether every check of a learner was counted once, and all clients were back within 5 s. */
 async function tortureClassrooms(): Promise<boolean> {
   const { sent, counted, backMsMax } = await killClassrooms({
     kills: rounds,
@@ -64,7 +64,7 @@ async function tortureClassrooms(): Promise<boolean> {
   console.log(
     `${sent} checks sent, ${counted} counted, back after ${Math.round(backMsMax)} ms at most`,
   );
-  return 0 < sent && sent === counted;
+  return 0 < sent && sent === counted && backMsMax <= 5_000;
 }
 
 async function killWith(guarantee: 'exactly_once_v2' | 'at_least_once', kills: number) {

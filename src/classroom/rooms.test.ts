@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sleep } from '../base/scheduler.ts';
 import { ClassroomServers, type ReturningLearner } from '../testing/classroom-servers.ts';
 import { startTestCluster } from '../testing/cluster.ts';
 
@@ -71,4 +72,17 @@ test('a server that closes hands its class over at once', async () => {
   await cluster.until(() => leads(b, room), 4_000);
   await cluster.run(failMany(learner, 5, 10));
   expect(await failures(room)).toEqual(['Ada 10']);
+});
+
+test('when the port of a server closes, its class moves long before its session times out', async () => {
+  const { cluster, school, a, b, room, leads } = await openSchool();
+  const port = await cluster.run(
+    cluster.client('a').network.listen({ host: '', port: 80 }, (probe) => probe.dispose()),
+  );
+  await cluster.run(sleep(cluster.scheduler, 1_000));
+  expect(leads(a, room)).toBe(true);
+  school.pause(a);
+  port.dispose();
+  await cluster.run(sleep(cluster.scheduler, 2_000));
+  expect(leads(b, room)).toBe(true);
 });

@@ -10,6 +10,7 @@ import { KafkaEventLog } from './kafka-event-log.ts';
 import type { ClassCluster } from './room.ts';
 import { instructorTokenFor } from './room-address.ts';
 import { RoomAssignor } from './room-assignor.ts';
+import { watchServers } from './server-watch.ts';
 
 export interface RoomsPorts extends ClientPorts {
   /** Returns the Kafka cluster that the class in this room shares. Called once for each room. */
@@ -42,7 +43,7 @@ const retryMs = 1_000;
 const membership = {
   'group.id': 'classroom',
   'session.timeout.ms': '6000',
-  'heartbeat.interval.ms': '1500',
+  'heartbeat.interval.ms': '500',
   'max.poll.interval.ms': '10000',
   'request.timeout.ms': '5000',
   'enable.auto.commit': 'false',
@@ -60,6 +61,7 @@ export class Rooms {
   readonly #assignor: RoomAssignor;
   #consumer: Consumer | undefined;
   #following: Promise<void> | undefined;
+  #watch: Disposable | undefined;
   #isClosed = false;
 
   private constructor(ports: RoomsPorts, options: RoomsOptions) {
@@ -106,12 +108,13 @@ export class Rooms {
   /** Closes all rooms. Other servers take them over at once. */
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#watch?.dispose();
     const logs = [...this.#led.values()].map(({ log }) => log);
     for (const room of [...this.#led.keys()]) this.#drop(room);
     await Promise.all(logs.map((log) => log.close()));
     await Promise.all([...this.#clusters.values()].map((cluster) => cluster.close()));
     await this.#following;
-    await this.#leave();
+    if (this.#options.url !== undefined) await this.#remove(this.#options.url);
   }
 
   /** Joins the group of servers. Resolves when the rooms of this server are open. */
@@ -120,11 +123,15 @@ export class Rooms {
     const properties = {
       ...membership,
       'bootstrap.servers': bootstrapServers,
-      // A server that restarts at once gets its rooms back at once.
+      // Other servers remove a dead member by this id. A server that restarts replaces its old membership.
       'group.instance.id': instanceIdOf(url),
     };
     const consumer = new Consumer(this.#ports, properties, [this.#assignor]);
     this.#consumer = consumer;
+    this.#watch = watchServers(this.#ports, {
+      servers: () => this.servers.filter((server) => server !== url),
+      onDead: (server) => void this.#remove(server),
+    });
     return new Promise((resolve) => {
       consumer.subscribe([topic], {
         onAssigned: (partitions) => {
@@ -149,10 +156,9 @@ export class Rooms {
     await consumer.close();
   }
 
-  /** Tells the group that this server has gone. Otherwise it would wait for a restart. */
-  async #leave(): Promise<void> {
-    const { url, bootstrapServers } = this.#options;
-    if (url === undefined) return;
+  /** Tells the group that a server has gone. Otherwise it would wait for a restart. */
+  async #remove(url: string): Promise<void> {
+    const { bootstrapServers } = this.#options;
     const admin = Admin.create(this.#ports, {
       'bootstrap.servers': bootstrapServers,
       'default.api.timeout.ms': '5000',

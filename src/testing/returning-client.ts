@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import type { ClientMessage, LearnerMessage } from '../classroom/client-messages.ts';
+import { reconnectDelayMs } from '../classroom/reconnect-delay.ts';
 import type { ServerMessage } from '../classroom/server-messages.ts';
-
-const retryMs = 100;
 
 /**
  * A member of a class who reconnects and repeats what the server has not stored, like
@@ -17,6 +16,7 @@ export class ReturningClient {
   /** Where to connect next: first to the own origin, then to the other servers. */
   #servers: readonly string[];
   #attempts = 0;
+  #storedCount = 0;
   #entry: ClientMessage;
   #socket: WebSocket | undefined;
   #isClosed = false;
@@ -55,9 +55,8 @@ export class ReturningClient {
 
   /** Resolves when the server has stored one more message. */
   async storesAnother(): Promise<void> {
-    const count = () => this.received.filter(({ type }) => type === 'stored').length;
-    const before = count();
-    await this.until(() => before < count());
+    const before = this.#storedCount;
+    await this.until(() => before < this.#storedCount);
   }
 
   /** Resolves when `isTrue` holds. Looks again after each message and each change of the connection. */
@@ -76,11 +75,12 @@ export class ReturningClient {
   }
 
   async #run(): Promise<void> {
-    while (!this.#isClosed) {
+    for (let failures = 0; !this.#isClosed; failures += 1) {
       await this.#connect();
+      if (this.#isIn) failures = 0;
       this.#isIn = false;
       this.#wake();
-      await sleep(retryMs);
+      await sleep(reconnectDelayMs(failures, Math.random()));
     }
   }
 
@@ -100,7 +100,7 @@ export class ReturningClient {
   #receive(message: ServerMessage): void {
     this.received.push(message);
     if (message.type === 'servers') this.#servers = message.servers;
-    if (message.type === 'stored') this.#lasting.delete(message.id);
+    if (message.type === 'stored' && this.#lasting.delete(message.id)) this.#storedCount += 1;
     if (message.type === 'joined') {
       this.#entry = { type: 'resume', token: message.token };
       this.#isIn = true;
@@ -124,7 +124,8 @@ export function keepFailing(learners: readonly ReturningClient[]): { stop(): Pro
       learner.sendLasting({ ...check, lesson: '00-start/01-first-message' }, `${n}-${at}`);
       sent += 1;
       await learner.until(() => !learner.hasUnstored);
-      await sleep(20);
+      // Stays below the server's limit of 20 messages a second, which would close the connection.
+      await sleep(60);
     }
   });
   return {

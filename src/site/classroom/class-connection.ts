@@ -1,4 +1,5 @@
 import type { ClientMessage, LearnerMessage } from '../../classroom/client-messages.ts';
+import { reconnectDelayMs } from '../../classroom/reconnect-delay.ts';
 import type { ServerMessage } from '../../classroom/server-messages.ts';
 
 export interface ClassEvents {
@@ -10,13 +11,13 @@ export interface ClassEvents {
   onMessage(message: ServerMessage): void;
   /** Called when the connection is lost. Reconnecting is automatic. */
   onLost(): void;
+  /** Called with the addresses of the other servers that share the class. */
+  onServers?(others: readonly string[]): void;
 }
 
 /** A message that must not get lost. */
 type LastingMessage = Extract<LearnerMessage, { readonly type: 'checked' | 'ask' }>;
 
-const retryMsMin = 250;
-const retryMsMax = 3_000;
 const lastingMax = 50;
 /** A server that stores nothing for so long may be gone without having closed the connection. */
 const patienceMs = 10_000;
@@ -30,7 +31,7 @@ export class ClassConnection {
   /** Several servers can share a class. If one is down, another one knows the way. */
   #servers: readonly string[] = [location.origin];
   #failures = 0;
-  #retryMs = retryMsMin;
+  #failuresInARow = 0;
   #isClosed = false;
   /** Whether the server has let this browser in. Until then it refuses other messages. */
   #isIn = false;
@@ -89,9 +90,8 @@ export class ClassConnection {
       this.#failures += 1;
       if (this.#isClosed) return;
       this.#events.onLost();
-      // A random delay, so that a whole class does not reconnect at the same moment.
-      setTimeout(() => this.#open(), this.#retryMs * (0.5 + Math.random()));
-      this.#retryMs = Math.min(this.#retryMs * 2, retryMsMax);
+      setTimeout(() => this.#open(), reconnectDelayMs(this.#failuresInARow, Math.random()));
+      this.#failuresInARow += 1;
     };
   }
 
@@ -99,9 +99,10 @@ export class ClassConnection {
     if (message.type === 'servers') {
       const others = message.servers.filter((server) => server !== location.origin);
       this.#servers = [location.origin, ...others];
+      this.#events.onServers?.(others);
       return;
     }
-    this.#retryMs = retryMsMin;
+    this.#failuresInARow = 0;
     if (['joined', 'teaching', 'observing'].includes(message.type)) this.#isIn = true;
     if (message.type === 'stored') this.#lasting.delete(message.id);
     if (message.type === 'joined') {

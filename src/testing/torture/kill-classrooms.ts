@@ -126,11 +126,13 @@ async function killServers(
   const backAfterMs: number[] = [];
   for (let kill = 0; kill < kills; kill += 1) {
     const server = servers[kill % 2];
-    await sleep(20 * kill);
+    await sleep(500 + 20 * kill);
     await server?.kill();
     const killedAtMs = performance.now();
-    // The other server leads both rooms now.
-    await Promise.all(learners.map((each) => each.storesAnother()));
+    // The other server leads both rooms now. The first confirmation may still be from the dead server.
+    await Promise.all(
+      learners.map((each) => each.storesAnother().then(() => each.storesAnother())),
+    );
     await everybodyIsIn();
     const tookMs = performance.now() - killedAtMs;
     backAfterMs.push(tookMs);
