@@ -4,7 +4,7 @@
 import { hostname, networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { fail, root } from './lib.mjs';
-import { createSiteServer } from './site-server.mjs';
+import { createSiteServer, readVerifiedSteps } from './site-server.mjs';
 
 const portsTried = 20;
 const isClassroom = process.argv.includes('--classroom');
@@ -40,13 +40,19 @@ async function listen(port) {
 }
 
 async function serveClass() {
-  const [{ openClassroom }, { renderUnicodeCompact }] = await Promise.all([
-    import('../src/bin/classroom.ts'),
-    import('uqr'),
-  ]);
+  const [{ openClassroom, readClusterConfig }, { inLargeType }, { renderUnicodeCompact }] =
+    await Promise.all([
+      import('../src/bin/classroom.ts'),
+      import('../src/classroom/large-type.ts'),
+      import('uqr'),
+    ]);
   const origin = process.env.CLASSROOM_URL ?? originOf(host === '0.0.0.0' ? lanAddress() : host);
+  const config = process.env.CLASSROOM_CLUSTER_CONFIG;
+  const refuse = (error) => fail(`CLASSROOM_CLUSTER_CONFIG: ${error.message}`);
   classroom = await openClassroom(server, {
     folder,
+    cluster: config === undefined ? undefined : await readClusterConfig(config).catch(refuse),
+    verifiedSteps: readVerifiedSteps(),
     shared: sharedCluster(process.env, origin),
     retentionDays: number('CLASSROOM_DAYS', { value: 30, max: 3650 }),
   });
@@ -61,6 +67,10 @@ Your class is open.
   Learners open   ${joinUrl}
   and type        ${code || 'the code that your page shows'}
 
+${inWideType(joinUrl)}
+
+${inLargeType(code)}
+
 ${renderUnicodeCompact(`${joinUrl}#${code}`)}
 
   You open        ${links.join('\n                  ')}
@@ -71,6 +81,11 @@ Press Ctrl-C to close the class. It continues where it was when you start it aga
 `);
   const close = () => classroom.close().finally(() => process.exit(0));
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, close);
+}
+
+/** Returns a bold line of double width (DECDWL). Terminals without double width show it bold. */
+function inWideType(text) {
+  return process.stdout.isTTY ? `\u001b#6\u001b[1m ${text}\u001b[0m` : `  ${text}`;
 }
 
 function encryption() {

@@ -1,4 +1,5 @@
 // The static server for `npm start`, the tests and the benchmark.
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { join } from 'node:path';
@@ -14,9 +15,7 @@ import { root } from './lib.mjs';
 export function createSiteServer({ certificate, classServers } = {}) {
   const setHeaders = (response, path) => {
     setCommonHeaders(response, path);
-    // In Firefox, labs hang under the strict policy. The reason is not known yet.
-    const isFirefox = /Firefox/.test(response.req.headers['user-agent'] ?? '');
-    if (classServers === undefined || isFirefox) return;
+    if (classServers === undefined) return;
     response.setHeader('content-security-policy', classPolicyOf(path, classServers()));
   };
   const files = sirv(join(root, 'dist'), { etag: true, gzip: true, setHeaders });
@@ -37,6 +36,11 @@ export function createSiteServer({ certificate, classServers } = {}) {
   return certificate === undefined ? createServer(serve) : createTlsServer(certificate, serve);
 }
 
+/** Returns the steps that a classroom server verifies, from the built site. */
+export function readVerifiedSteps() {
+  return JSON.parse(readFileSync(join(root, 'dist', 'verified-steps.json'), 'utf8'));
+}
+
 /** Files with a hash in their name never change. Browsers check all others for changes. */
 function setCommonHeaders(response, path) {
   const isHashed = path.startsWith('/_astro/');
@@ -44,6 +48,8 @@ function setCommonHeaders(response, path) {
     'cache-control',
     isHashed ? 'public, max-age=31536000, immutable' : 'no-cache',
   );
+  // In a class, learners' programs run on an origin of their own and load these public files from there.
+  if (isHashed) response.setHeader('access-control-allow-origin', '*');
   response.setHeader('x-content-type-options', 'nosniff');
   // Another page must not show ours in a frame and trick an instructor into a click.
   response.setHeader('content-security-policy', "frame-ancestors 'self'");
@@ -58,15 +64,22 @@ function setCommonHeaders(response, path) {
  */
 function classPolicyOf(path, servers) {
   const connect = ["connect-src 'self'", ...servers.map((url) => url.replace(/^http/, 'ws'))];
-  const rules = [connect.join(' '), "worker-src 'self'", "frame-ancestors 'self'"];
+  const isWorkerFrame = path === '/workers.html';
+  const rules = [connect.join(' '), `frame-ancestors '${isWorkerFrame ? 'self' : 'none'}'`];
   // A worker has the policy of its own script. Workers run the learners' programs, which is `eval`.
-  if (path.endsWith('.js')) {
-    return ["default-src 'none'", "script-src 'self' 'unsafe-eval'", ...rules].join('; ');
+  if (path.endsWith('.js') || isWorkerFrame) {
+    return [
+      "default-src 'none'",
+      "script-src 'self' 'unsafe-eval'",
+      "worker-src 'self' data:",
+      ...rules,
+    ].join('; ');
   }
   if (path === '/preview.html') return previewPolicy;
   return [
     "default-src 'none'",
     "script-src 'self'",
+    "worker-src 'self'",
     // The terminal and the editor add style elements.
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data:",

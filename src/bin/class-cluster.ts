@@ -1,89 +1,148 @@
-import { connect, type Socket } from 'node:net';
-import { join } from 'node:path';
-import { pipeline } from 'node:stream';
+import type { Socket } from 'node:net';
 import { createWebSocketStream, type WebSocket } from 'ws';
+import type { Connection } from '../base/network.ts';
+import { Bridge } from '../classroom/bridge.ts';
+import { BridgeFilter } from '../classroom/bridge-filter.ts';
+import { BrokerDirectory } from '../classroom/broker-directory.ts';
+import { clusterUserOf } from '../classroom/cluster-user.ts';
+import { RateLimit } from '../classroom/rate-limit.ts';
 import type { ClassCluster, ClassLearner } from '../classroom/room.ts';
+import type { BrokerView } from '../classroom/server-messages.ts';
+import { holdsFor } from '../classroom/verify.ts';
 import { Admin } from '../client/admin/admin.ts';
 import type { ClientPorts } from '../client/connection/client-ports.ts';
+import type { VerifiedSteps } from '../course/state-checks.ts';
+import { NodeConnection } from '../host/nodejs/node-connection.ts';
+import { type ClassBrokers, startOwnBrokers } from './class-brokers.ts';
 import { ClassUsers } from './class-users.ts';
-import { logIn } from './log-in.ts';
-import { type EmbeddedKafka, startKafka } from './start-kafka.ts';
 
-/** The brokers' name on the learners' machines. They listen on ports 9092 to 9094. */
-export const clusterHost = 'classroom';
-const firstPort = 9092;
+export interface ClassClusterOptions {
+  /** Where our own brokers keep their logs. */
+  readonly folder: string;
+  /** An existing cluster. By default, three brokers start in this process. */
+  readonly named?: ClassBrokers | undefined;
+  readonly verifiedSteps: VerifiedSteps;
+}
+
+interface OpenCluster {
+  readonly brokers: ClassBrokers;
+  readonly admin: Admin;
+  readonly users: ClassUsers;
+  readonly directory: BrokerDirectory;
+  /** The broker that the instructor has killed. */
+  killed?: number | undefined;
+}
+
+interface Tunnels {
+  readonly sockets: Set<WebSocket>;
+  /** Limits new connections, because each login costs time. */
+  readonly limit: RateLimit;
+}
+
 const connectionsPerLearnerMax = 30;
 /** RFC 6455, section 7.4.1. */
 const policyViolation = 1008;
 const tryAgainLater = 1013;
 
-/** The largest request, from a learner or a broker. A record has at most 1 MiB. */
-const requestBytesMax = 2_097_152;
-
-/** Three brokers in this process, and the tunnels through which learners reach them. */
-export class LocalClassCluster implements ClassCluster {
+/** The Kafka cluster of a class, and the bridges through which learners reach it. */
+export class BridgedCluster implements ClassCluster {
   readonly #ports: ClientPorts;
-  readonly #folder: string;
-  readonly #tunnels = new Map<string, Set<WebSocket>>();
-  #kafka: EmbeddedKafka | undefined;
-  #users: ClassUsers | undefined;
-  /** Opening, closing and deleting users happen one after another. */
+  readonly #options: ClassClusterOptions;
+  readonly #tunnels = new Map<string, Tunnels>();
+  #open: OpenCluster | undefined;
+  /** Opening, closing, killing a broker and deleting users happen one after another. */
   #turn: Promise<void> = Promise.resolve();
+  #deleting: Promise<void> = Promise.resolve();
 
-  /** `folder`: where the brokers keep their logs. */
-  constructor(ports: ClientPorts, folder: string) {
+  constructor(ports: ClientPorts, options: ClassClusterOptions) {
     this.#ports = ports;
-    this.#folder = folder;
+    this.#options = options;
+  }
+
+  get brokers(): readonly BrokerView[] {
+    const ports = this.#open?.brokers.own?.guestPorts ?? [];
+    return ports.map((_, at) => ({ id: at + 1, isRunning: this.#open?.killed !== at + 1 }));
+  }
+
+  userOf(learner: ClassLearner): string {
+    return clusterUserOf(learner, { hasOtherUsers: this.#options.named !== undefined });
   }
 
   open(learners: () => Iterable<ClassLearner>): Promise<void> {
     return this.#inTurn(async () => {
-      this.#kafka ??= await startKafka({
-        brokers: 3,
-        folder: join(this.#folder, 'cluster'),
-        // A laptop that serves a large class may be too busy for quick elections.
-        properties: {
-          'controller.quorum.election.timeout.ms': '1000',
-          'controller.quorum.election.backoff.max.ms': '1000',
-          'socket.request.max.bytes': String(requestBytesMax),
-        },
-        guests: { host: clusterHost, port: firstPort },
+      if (this.#open !== undefined) return;
+      const brokers = this.#options.named ?? (await startOwnBrokers(this.#options.folder));
+      const admin = Admin.create(this.#ports, {
+        'default.api.timeout.ms': '20000',
+        ...brokers.adminProperties,
       });
-      if (this.#users !== undefined) return;
-      const properties = { 'bootstrap.servers': this.#kafka.bootstrapServers };
-      const users = new ClassUsers(Admin.create(this.#ports, properties));
-      await users.open(learners);
-      this.#users = users;
+      const users = new ClassUsers(admin, {
+        hasOtherUsers: brokers.own === undefined,
+        mechanism: brokers.security.sasl?.mechanism,
+      });
+      try {
+        await users.open(learners);
+        this.#open = { brokers, admin, users, directory: await BrokerDirectory.open(admin) };
+      } catch (error) {
+        admin.close();
+        await brokers.own?.stop();
+        throw error;
+      }
     });
   }
 
   close(): Promise<void> {
     return this.#inTurn(async () => {
+      const open = this.#open;
+      this.#open = undefined;
       for (const learner of this.#tunnels.keys()) this.#cut(learner);
-      this.#users?.close();
-      this.#users = undefined;
-      await this.#kafka?.stop();
-      this.#kafka = undefined;
+      open?.directory.dispose();
+      open?.admin.close();
+      await open?.brokers.own?.stop();
     });
+  }
+
+  setBroker({ id, isRunning }: BrokerView): Promise<void> {
+    return this.#inTurn(async () => {
+      const open = this.#open;
+      const own = open?.brokers.own;
+      // The quorum needs two of the three nodes.
+      if (own === undefined || open === undefined || open.killed !== (isRunning ? id : undefined))
+        return;
+      await (isRunning ? own.restart(id) : own.kill(id));
+      open.killed = isRunning ? undefined : id;
+    });
+  }
+
+  async verify(learner: ClassLearner, place: string): Promise<boolean> {
+    const checks = this.#options.verifiedSteps[place];
+    if (checks === undefined) return false;
+    await this.#deleting;
+    return (
+      this.#open !== undefined && (await holdsFor(this.#open.admin, this.userOf(learner), checks))
+    );
   }
 
   disconnect(learner: ClassLearner): Promise<void> {
     this.#cut(learner.id);
-    return this.#inTurn(async () => {
-      await this.#users?.delete(learner).catch((error: unknown) => {
-        process.stderr.write(`The cluster's user ${learner.name} could not be deleted: ${error}\n`);
-      });
-    });
+    // If it fails, the next `open` deletes the user.
+    this.#deleting = this.#inTurn(async () => await this.#open?.users.delete(learner)).catch(
+      () => undefined,
+    );
+    return this.#deleting;
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {
     const done = this.#turn.then(work);
-    this.#turn = done.catch(() => undefined);
+    this.#turn = done.catch((error: unknown) => {
+      process.stderr.write(`The class's cluster has failed: ${error}\n`);
+    });
     return done;
   }
 
   #cut(learner: string): void {
-    for (const socket of this.#tunnels.get(learner) ?? []) socket.terminate();
+    for (const socket of this.#tunnels.get(learner)?.sockets ?? []) socket.terminate();
+    this.#tunnels.delete(learner);
   }
 
   /**
@@ -91,48 +150,57 @@ export class LocalClassCluster implements ClassCluster {
    * connection, which the broker sees as one of the learner's user.
    */
   accept(socket: WebSocket, port: number, learner: ClassLearner): void {
-    const brokerPort = this.#kafka?.guestPorts[port - firstPort];
-    if (brokerPort === undefined) {
-      socket.close(tryAgainLater, 'the cluster is closed');
+    const open = this.#open;
+    if (open === undefined || open.directory.brokersAt(port).length === 0) {
+      socket.close(tryAgainLater, 'no such broker');
       return;
     }
     if (!this.#add(learner.id, socket)) {
       socket.close(policyViolation, 'too many connections');
       return;
     }
-    // Holds what the learner sends during the login.
-    const bytes = createWebSocketStream(socket);
-    this.#connect(learner, brokerPort).then(
-      (broker) => pipeline(bytes, broker, bytes, () => socket.terminate()),
+    const bytes = new NodeConnection(createWebSocketStream(socket) as Socket);
+    const filter = new BridgeFilter((nodeId) => open.directory.addressOf(nodeId));
+    const bridge = new Bridge(this.#ports, bytes, filter);
+    // A new learner can reuse the name of a learner who left. The old topics must be deleted first.
+    this.#deleting
+      .then(async () => {
+        if (socket.readyState !== socket.OPEN) return bridge.close();
+        const credentials = await open.users.credentialsOf(learner);
+        await bridge.open(await this.#connect(open, port), credentials);
+      })
       // The learner's client connects again. A new user may not be known to every broker yet.
-      () => socket.terminate(),
-    );
+      .catch(() => bridge.close());
   }
 
-  /** Connects to a broker and logs in. Rejects with a ClientError or the socket's error. */
-  async #connect(learner: ClassLearner, port: number): Promise<Socket> {
-    // A new learner can reuse the name of a learner who left. The old topics must be deleted first.
-    await this.#turn;
-    const credentials = await this.#users?.credentialsOf(learner);
-    if (credentials === undefined) throw new TypeError('the cluster is closed');
-    const socket = connect(port, 'localhost');
-    try {
-      await logIn(socket, credentials, this.#ports.random);
-      return socket;
-    } catch (error) {
-      socket.destroy();
-      throw error;
+  /** Connects to the first broker behind this port that accepts. Rejects with NetworkError. */
+  async #connect({ brokers, directory }: OpenCluster, port: number): Promise<Connection> {
+    const { network } = this.#ports;
+    const { tls } = brokers.security;
+    const options = { timeoutMs: 3_000 };
+    let failure: unknown;
+    for (const address of directory.brokersAt(port).map(brokers.listenerOf)) {
+      try {
+        const connection = await (tls === undefined
+          ? network.connect(address, options)
+          : network.tls?.connect(address, tls, options));
+        if (connection !== undefined) return connection;
+      } catch (error) {
+        failure = error;
+      }
     }
+    throw failure;
   }
 
   #add(learner: string, socket: WebSocket): boolean {
-    const tunnels = this.#tunnels.get(learner) ?? new Set();
-    if (connectionsPerLearnerMax <= tunnels.size) return false;
-    this.#tunnels.set(learner, tunnels.add(socket));
-    socket.once('close', () => {
-      tunnels.delete(socket);
-      if (tunnels.size === 0) this.#tunnels.delete(learner);
-    });
+    const tunnels = this.#tunnels.get(learner) ?? {
+      sockets: new Set(),
+      limit: new RateLimit(this.#ports.clock, { perSecond: 20, burst: 100 }),
+    };
+    this.#tunnels.set(learner, tunnels);
+    if (connectionsPerLearnerMax <= tunnels.sockets.size || !tunnels.limit.take()) return false;
+    tunnels.sockets.add(socket);
+    socket.once('close', () => tunnels.sockets.delete(socket));
     return true;
   }
 }

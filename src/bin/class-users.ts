@@ -1,10 +1,13 @@
+import { pbkdf2Sync } from 'node:crypto';
 import { toHex } from '../base/hex.ts';
 import { clusterUserOf, sharedPrefix } from '../classroom/cluster-user.ts';
 import type { ClassLearner } from '../classroom/room.ts';
 import { AclAdmin } from '../client/admin/acl-admin.ts';
 import type { Admin } from '../client/admin/admin.ts';
+import { GroupAdmin } from '../client/admin/group-admin.ts';
 import { alterClientQuotas } from '../client/admin/quota-admin.ts';
 import { alterScramCredentials, describeScramCredentials } from '../client/admin/scram-admin.ts';
+import { BrokerError } from '../client/connection/client-errors.ts';
 import {
   type Acl,
   type AclOperationName,
@@ -20,11 +23,23 @@ import {
 import type { SaslCredentials } from '../protocol/sasl/sasl-client.ts';
 import {
   type ScramMechanism,
+  type saltPassword,
   scramIterationsDefault,
   scramMechanismOf,
 } from '../protocol/sasl/scram.ts';
 
-const mechanism = scramMechanismOf('SCRAM-SHA-256') as ScramMechanism;
+const defaultMechanism = scramMechanismOf('SCRAM-SHA-256') as ScramMechanism;
+/** Every connection of a learner logs in. PBKDF2 in JavaScript would block the server when a class connects at once. */
+const salter: typeof saltPassword = ({ hash: { outputLen } }, password, { salt, iterations }) =>
+  pbkdf2Sync(password, salt, iterations, outputLen, `sha${8 * outputLen}`);
+
+interface UsersOptions {
+  /** Whether the cluster also serves others than the class. They must get none of the class's rights. */
+  readonly hasOtherUsers?: boolean;
+  /** The learners' SASL mechanism, if it is one of SCRAM. The default is SCRAM-SHA-256. */
+  readonly mechanism?: string | undefined;
+}
+
 /** The share of one learner in each broker. */
 const quotas = new Map([
   ['producer_byte_rate', 1_048_576],
@@ -86,8 +101,12 @@ function aclsOf(principal: string, rights: readonly Right[]): readonly Acl[] {
 export class ClassUsers {
   readonly #admin: Admin;
   readonly #credentials = new Map<string, Promise<SaslCredentials>>();
+  readonly #hasOtherUsers: boolean;
+  readonly #mechanism: ScramMechanism;
 
-  constructor(admin: Admin) {
+  constructor(admin: Admin, { hasOtherUsers = false, mechanism = '' }: UsersOptions = {}) {
+    this.#hasOtherUsers = hasOtherUsers;
+    this.#mechanism = scramMechanismOf(mechanism) ?? defaultMechanism;
     this.#admin = admin;
   }
 
@@ -96,28 +115,26 @@ export class ClassUsers {
    * closed. Rejects with a ClientError.
    */
   async open(learners: () => Iterable<ClassLearner>): Promise<void> {
-    await new AclAdmin(this.#admin).create(aclsOf(wildcard, everybody));
+    if (!this.#hasOtherUsers) await new AclAdmin(this.#admin).create(aclsOf(wildcard, everybody));
     const owners = await this.#owners();
     const present = new Set(Array.from(learners(), ({ id }) => id));
     for (const owner of owners) if (!present.has(owner.id)) await this.#delete(owner);
-  }
-
-  close(): void {
-    this.#admin.close();
   }
 
   /** Returns the learner's credentials. Creates the user on the first call. Rejects with a ClientError. */
   credentialsOf(learner: ClassLearner): Promise<SaslCredentials> {
     const known = this.#credentials.get(learner.id);
     if (known !== undefined) return known;
-    const creating = this.#create({ user: clusterUserOf(learner), id: learner.id });
+    const user = clusterUserOf(learner, { hasOtherUsers: this.#hasOtherUsers });
+    const creating = this.#create({ user, id: learner.id });
     this.#credentials.set(learner.id, creating);
     creating.catch(() => this.#credentials.delete(learner.id));
     return creating;
   }
 
-  /** Deletes the learner's user and topics. Rejects with a ClientError. */
+  /** Deletes the learner's user, topics and groups. Rejects with a ClientError. */
   async delete({ id }: ClassLearner): Promise<void> {
+    await this.#credentials.get(id)?.catch(() => undefined);
     this.#credentials.delete(id);
     for (const owner of await this.#owners()) if (owner.id === id) await this.#delete(owner);
   }
@@ -146,23 +163,44 @@ export class ClassUsers {
     const admin = this.#admin;
     const [known] = await describeScramCredentials(admin, [user]);
     if (known !== undefined && known.error === undefined) {
-      await alterScramCredentials(admin, user, { upsertions: [], deletions: [mechanism] });
+      await alterScramCredentials(admin, user, { upsertions: [], deletions: [this.#mechanism] });
     }
     const topics = (await admin.listTopics()).map(({ name }) => name);
     const own = topics.filter((name) => name.startsWith(`${user}-`));
     if (0 < own.length) await admin.deleteTopics(own);
+    await this.#deleteGroups(user);
     const noQuotas = new Map([...quotas.keys()].map((key) => [key, null]));
     await alterClientQuotas(admin, { user }, noQuotas);
-    await new AclAdmin(admin).delete(aclsOf(user, rightsOf(owner)));
+    await new AclAdmin(admin).delete(this.#aclsOf(owner));
+  }
+
+  async #deleteGroups(user: string): Promise<void> {
+    const groups = new GroupAdmin(this.#admin);
+    for (const { groupId } of await groups.list()) {
+      if (!groupId.startsWith(`${user}-`)) continue;
+      try {
+        const { members } = await groups.describe(groupId);
+        if (0 < members.length) await groups.removeMembers(groupId, members);
+        await groups.delete(groupId);
+      } catch (error) {
+        // The group has gone with its topics, or it expires when the sessions of its members end.
+        if (!(error instanceof BrokerError)) throw error;
+      }
+    }
+  }
+
+  #aclsOf(owner: Owner): readonly Acl[] {
+    return aclsOf(owner.user, [...(this.#hasOtherUsers ? everybody : []), ...rightsOf(owner)]);
   }
 
   async #create(owner: Owner): Promise<SaslCredentials> {
     const { user: username } = owner;
     const password = toHex(this.#admin.client.ports.random.bytes(16));
-    const upsertions = [{ mechanism, iterations: scramIterationsDefault, password }];
-    await new AclAdmin(this.#admin).create(aclsOf(username, rightsOf(owner)));
+    const mechanism = this.#mechanism;
+    const upsertions = [{ mechanism, iterations: scramIterationsDefault, password, salter }];
+    await new AclAdmin(this.#admin).create(this.#aclsOf(owner));
     await alterScramCredentials(this.#admin, username, { upsertions, deletions: [] });
     await alterClientQuotas(this.#admin, { user: username }, quotas);
-    return { mechanism: mechanism.name, username, password };
+    return { mechanism: mechanism.name, username, password, salter };
   }
 }

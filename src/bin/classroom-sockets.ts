@@ -7,13 +7,13 @@ import { Lobby } from '../classroom/lobby.ts';
 import type { ClassLearner } from '../classroom/room.ts';
 import { roomOfEntry, roomOfToken } from '../classroom/room-address.ts';
 import type { Rooms } from '../classroom/rooms.ts';
-import type { LocalClassCluster } from './class-cluster.ts';
+import type { BridgedCluster } from './class-cluster.ts';
 import { forward } from './forward-socket.ts';
 
 export interface SocketsOptions {
   readonly rooms: Rooms;
   /** The class's Kafka clusters by room. */
-  readonly clusters: ReadonlyMap<number, LocalClassCluster>;
+  readonly clusters: ReadonlyMap<number, BridgedCluster>;
   readonly learnersMax: number;
   /** What only the servers of this cluster know. */
   readonly proof: string;
@@ -156,7 +156,8 @@ export class ClassroomSockets {
     if (leader === undefined || isForwarded) {
       return socket.close(tryAgainLater, 'another server takes over');
     }
-    this.#tellServers(socket);
+    // A connection to a broker carries only Kafka's bytes.
+    if (path === '/classroom') this.#tellServers(socket);
     entered();
     const headers = { [forwardedHeader]: `${this.#options.proof} ${address}` };
     forward(socket, { url: leader.replace(/^http/, 'ws') + path, headers, first });

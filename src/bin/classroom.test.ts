@@ -1,19 +1,12 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { AddressInfo, Socket } from 'node:net';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createWebSocketStream, WebSocket, WebSocketServer } from 'ws';
-import type { Connection, Network, SocketAddress } from '../base/network.ts';
+import { WebSocket } from 'ws';
 import type { ServerMessage } from '../classroom/server-messages.ts';
-import { Admin } from '../client/admin/admin.ts';
-import { Consumer } from '../client/consumer/consumer.ts';
-import { Producer } from '../client/producer/producer.ts';
-import { NodeConnection } from '../host/nodejs/node-connection.ts';
-import { localClientPorts } from '../testing/local-node.ts';
-import { LocalClassCluster } from './class-cluster.ts';
 import { openClassroom, type RunningClassroom } from './classroom.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'classroom-'));
@@ -104,80 +97,28 @@ test('the way to the cluster needs a learner, an open cluster and one of its por
   expect(await answerTo('/classroom/kafka/22', token)).toBe(1013);
 });
 
-/** Reaches the brokers as a lab does: by WebSocket, with the learner's token in the first message. */
-class TunnelNetwork implements Network {
-  readonly #url: string;
-  readonly #token: string;
-
-  constructor(url: string, token: string) {
-    this.#url = url;
-    this.#token = token;
+test('a browser that stops reading is disconnected before its messages fill the memory', async () => {
+  const teach = { type: 'teach', token: classroom.instructorTokens[0] ?? '', name: '' } as const;
+  const slow = connect();
+  await once(slow, 'open');
+  slow.send(JSON.stringify({ ...teach, seat: 'slow' }));
+  await once(slow, 'message');
+  slow.pause();
+  const roster = Array.from({ length: 600 }, () => 'x'.repeat(100));
+  const settings = { learnersMax: 1_000, needsApproval: false, roster };
+  let seats = ['slow'];
+  // Each instructor who enters or leaves makes the server send the large settings to all instructors.
+  for (let round = 0; round < 500 && seats.includes('slow'); round += 1) {
+    const other = connect();
+    await once(other, 'open');
+    other.send(JSON.stringify({ ...teach, seat: 'other' }));
+    const message = JSON.parse(String((await once(other, 'message'))[0])) as ServerMessage;
+    if (message.type === 'teaching') seats = message.room.instructors.map(({ seat }) => seat);
+    if (round === 0) other.send(JSON.stringify({ type: 'settings', settings }));
+    other.close();
   }
-
-  async connect({ port }: SocketAddress): Promise<Connection> {
-    const socket = new WebSocket(`${this.#url}/${port}`);
-    await once(socket, 'open');
-    socket.send(this.#token);
-    return new NodeConnection(createWebSocketStream(socket) as unknown as Socket);
-  }
-
-  listen(): never {
-    throw new TypeError('a learner only connects');
-  }
-}
-
-test('a learner owns topics in the cluster, and shares others with the class', async () => {
-  const cluster = new LocalClassCluster(localClientPorts(), folder);
-  await cluster.open(() => []);
-  const sockets = new WebSocketServer({ port: 0, host: '127.0.0.1' });
-  await once(sockets, 'listening');
-  const learners = new Map([
-    ['a', { id: 'aaaaaaaa', name: 'Ada' }],
-    ['b', { id: 'bbbbbbbb', name: 'Bo' }],
-  ]);
-  sockets.on('connection', (socket, { url = '' }) => {
-    socket.once('message', (token) => {
-      const learner = learners.get(String(token));
-      if (learner !== undefined) cluster.accept(socket, Number(url.slice(1)), learner);
-    });
-  });
-  const { port } = sockets.address() as AddressInfo;
-  const portsOf = (token: string) => {
-    const network = new TunnelNetwork(`ws://127.0.0.1:${port}`, token);
-    return { ...localClientPorts(), network };
-  };
-  const bootstrap = { 'bootstrap.servers': 'classroom:9092' };
-  const ada = Admin.create(portsOf('a'), bootstrap);
-  const bo = Admin.create(portsOf('b'), bootstrap);
-
-  const create = (admin: Admin, name: string) =>
-    admin.createTopic({ name, partitionCount: 1, replicationFactor: 3, configs: {} });
-  await create(ada, 'ada-tea');
-  await create(bo, 'class-room');
-  await expect(create(bo, 'ada-cake')).rejects.toThrow(/[Aa]uthoriz/);
-  const seenBy = async (admin: Admin) => (await admin.listTopics()).map(({ name }) => name).sort();
-  expect(await seenBy(ada)).toEqual(['ada-tea', 'class-room']);
-  expect(await seenBy(bo)).toEqual(['class-room']);
-
-  const producer = new Producer(portsOf('a'), bootstrap);
-  await producer.sendAndWait({ topic: 'class-room', value: new TextEncoder().encode('hello') });
-  await producer.close();
-  const group = { 'group.id': 'console-consumer-1', 'auto.offset.reset': 'earliest' };
-  const consumer = new Consumer(portsOf('b'), { ...bootstrap, ...group });
-  consumer.subscribe(['class-room']);
-  const read: string[] = [];
-  while (read.length === 0) {
-    for (const { records } of await consumer.poll(500)) {
-      read.push(...records.map(({ value }) => new TextDecoder().decode(value ?? undefined)));
-    }
-  }
-  expect(read).toEqual(['hello']);
-  await consumer.close();
-
-  for (const admin of [ada, bo]) admin.close();
-  for (const learner of learners.values()) await cluster.disconnect(learner);
-  await cluster.close();
-  sockets.close();
+  slow.terminate();
+  expect(seats).toEqual(['other']);
 }, 60_000);
 
 test('only the user of this machine can read the instructor’s token', () => {

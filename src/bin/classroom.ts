@@ -1,11 +1,15 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import type { Server } from 'node:http';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { parseProperties } from '../base/properties.ts';
 import { instructorTokenFor } from '../classroom/room-address.ts';
 import { Rooms } from '../classroom/rooms.ts';
+import { withStoreContents } from '../client/connection/tls-settings.ts';
+import type { VerifiedSteps } from '../course/state-checks.ts';
 import { nodeProgramContext } from '../host/nodejs/run-program.ts';
-import { LocalClassCluster } from './class-cluster.ts';
+import { type ClassBrokers, namedBrokers } from './class-brokers.ts';
+import { BridgedCluster } from './class-cluster.ts';
 import { ClassroomSockets } from './classroom-sockets.ts';
 import { startKafka } from './start-kafka.ts';
 
@@ -14,6 +18,10 @@ export interface ClassroomServerOptions {
   readonly folder: string;
   /** By default, a broker in this process stores the events in `folder`. */
   readonly shared?: SharedCluster | undefined;
+  /** An existing cluster for the class in the first room, from `readClusterConfig`. By default, ours starts. */
+  readonly cluster?: ClassBrokers | undefined;
+  /** The steps that the server checks itself, as in the site's `verified-steps.json`. */
+  readonly verifiedSteps?: VerifiedSteps;
   readonly learnersMax?: number;
   /** After how many days without activity a learner is forgotten. The default is 30. */
   readonly retentionDays?: number;
@@ -48,8 +56,9 @@ const dayMs = 86_400_000;
  */
 export async function openClassroom(
   server: Server,
-  { folder, shared, learnersMax = 1_000, retentionDays = 30 }: ClassroomServerOptions,
+  options: ClassroomServerOptions,
 ): Promise<RunningClassroom> {
+  const { folder, shared, verifiedSteps = {}, learnersMax = 1_000, retentionDays = 30 } = options;
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const { network, clock, scheduler, random } = nodeProgramContext([]);
   const ports = { network, clock, scheduler, random };
@@ -60,12 +69,11 @@ export async function openClassroom(
     ));
   const kafka =
     shared === undefined ? await startKafka({ folder: join(folder, 'kafka') }) : undefined;
-  const clusters = new Map<number, LocalClassCluster>();
+  const clusters = new Map<number, BridgedCluster>();
   const clusterOf = (room: number) => {
-    const cluster = new LocalClassCluster(
-      ports,
-      room === 0 ? folder : join(folder, `room-${room}`),
-    );
+    const place =
+      room === 0 ? { folder, named: options.cluster } : { folder: join(folder, `room-${room}`) };
+    const cluster = new BridgedCluster(ports, { ...place, verifiedSteps });
     clusters.set(room, cluster);
     return cluster;
   };
@@ -104,6 +112,15 @@ export async function openClassroom(
     },
     close,
   };
+}
+
+/** Reads a file with the settings of a Kafka client. Rejects with ConfigError or the error of a file. */
+export async function readClusterConfig(path: string): Promise<ClassBrokers> {
+  const properties = parseProperties(await readFile(path, 'utf8'));
+  const { files } = nodeProgramContext([]);
+  return namedBrokers(
+    await withStoreContents(files, properties, (store) => resolve(dirname(path), store)),
+  );
 }
 
 /** Reads the token, or creates it. It stays the same after a restart, so that the instructor's page can reconnect. */

@@ -31,6 +31,7 @@ const learnerSchema = z.strictObject({
   step: z.string().nullable(),
   atStepSinceMs: atMs,
   passed: z.array(z.string()),
+  verified: z.array(z.string()).default([]),
   failure: z
     .strictObject({ lesson: z.string(), step: z.string(), found: z.string(), count: z.number() })
     .nullable(),
@@ -74,6 +75,8 @@ export const classEventSchema = z.discriminatedUnion('type', [
     id: z.string().optional(),
     atMs,
   }),
+  /** The server has found the step's result in the class's cluster. */
+  z.strictObject({ type: z.literal('verified'), learner, place: z.string() }),
   z.strictObject({ type: z.literal('asked'), learner, question: z.string(), atMs }),
   z.strictObject({ type: z.literal('claimed'), learner, by: z.string() }),
   z.strictObject({ type: z.literal('resolved'), learner }),

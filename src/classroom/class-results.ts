@@ -6,18 +6,19 @@ export interface StepResult {
   readonly lesson: string;
   readonly step: string;
   readonly result: 'passed' | 'failed';
-  /** `reported`: the learner's browser says so. The server cannot prove it. */
-  readonly source: 'reported';
+  /** `verified`: the server has found the result in the class's cluster. `reported`: only the browser says so. */
+  readonly source: 'verified' | 'reported';
 }
 
 /** Returns the results of all learners, sorted by name. */
 export function resultsOf(learners: Iterable<LearnerView>): readonly StepResult[] {
   const sorted = [...learners].sort((a, b) => a.name.localeCompare(b.name));
-  return sorted.flatMap(({ name, passed, failure }) => {
+  return sorted.flatMap(({ name, passed, verified, failure }) => {
     const failed = failure === null ? [] : [`${failure.lesson}#${failure.step}`];
     const row = (place: string, result: StepResult['result']): StepResult => {
       const [lesson = '', step = ''] = place.split('#');
-      return { name, lesson, step, result, source: 'reported' };
+      const isVerified = result === 'passed' && verified.includes(place);
+      return { name, lesson, step, result, source: isVerified ? 'verified' : 'reported' };
     };
     return [
       ...passed.map((place) => row(place, 'passed')),

@@ -174,3 +174,32 @@ test('a cluster that does not start leaves the class as it was', async () => {
   await instructor.say({ type: 'cluster', isOpen: true });
   expect(instructor.last('room')?.room.hasCluster).toBe(true);
 });
+
+test('a running class forgets inactive learners, and its code expires with the last one', async () => {
+  const log = new MemoryLog();
+  const room = await TestRoom.open(log, { retentionMs: 86_400_000 });
+  const { joinCode } = room.classroom;
+  const ada = await room.join('Ada');
+  await room.scheduler.advance(26 * 3_600_000);
+  expect(ada.last('removed')).toBeDefined();
+  expect(JSON.stringify(log.events)).not.toContain('Ada');
+  expect(room.cluster.calls).toEqual([expect.stringContaining('disconnect')]);
+  expect(room.classroom.joinCode).not.toBe(joinCode);
+});
+
+test('an active learner keeps a verified step when Kafka deletes the oldest events', async () => {
+  const log = new MemoryLog();
+  const room = await TestRoom.open(log);
+  const ada = await room.join('Ada');
+  room.cluster.done.add(`Ada ${lesson}#read`);
+  for (const step of ['write', 'read'])
+    await ada.say({ type: 'checked', lesson, step, passed: true, found: '' });
+  await room.scheduler.advance(600_000);
+  const oldest = new Set(log.events);
+  await room.scheduler.advance(2 * 3_600_000);
+  log.events = log.events.filter((event) => !oldest.has(event));
+  const instructor = await (await TestRoom.open(log, {}, room.clock)).teach();
+  expect(instructor.last('teaching')?.learners).toMatchObject([
+    { name: 'Ada', verified: [`${lesson}#read`] },
+  ]);
+});

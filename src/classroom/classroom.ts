@@ -1,3 +1,4 @@
+import type { Disposable } from '../base/disposable.ts';
 import { parseJson } from '../base/parse-json.ts';
 import {
   entryMessageSchema,
@@ -12,15 +13,19 @@ import { RateLimit } from './rate-limit.ts';
 import { type ClassLearner, Room, type RoomPorts } from './room.ts';
 
 export interface ClassroomOptions extends DoorOptions {
-  /** Learners who were inactive for this time are forgotten when the class opens. */
+  /** Learners who were inactive for this time are forgotten. */
   readonly retentionMs: number;
 }
+
+const upkeepEveryMs = 3_600_000;
 
 /** One class. Checks who may send what, and passes messages on to the code that acts on them. */
 export class Classroom {
   readonly #room: Room;
   readonly #door: Door;
   readonly #options: ClassroomOptions;
+  #upkeep: Disposable | undefined;
+  #isClosed = false;
 
   constructor(ports: RoomPorts, options: ClassroomOptions) {
     this.#room = new Room(ports);
@@ -31,10 +36,37 @@ export class Classroom {
   /** Reads the event log. Creates a join code if the class has none. */
   async open(): Promise<void> {
     await this.#room.open(this.#room.ports.clock.nowMs() - this.#options.retentionMs);
+    this.#scheduleUpkeep();
+  }
+
+  /**
+   * Every hour, forgets inactive learners and rewrites the log. Kafka deletes old events, so the log would otherwise lose
+   * the event with which an active learner has joined.
+   */
+  #scheduleUpkeep(): void {
+    if (this.#isClosed) return;
+    this.#room.rewriteSoon();
+    const again = () => this.#scheduleUpkeep();
+    this.#upkeep = this.#room.ports.scheduler.after(
+      upkeepEveryMs,
+      () => void this.#expire().then(again, again),
+    );
+  }
+
+  async #expire(): Promise<void> {
+    const { ports, state } = this.#room;
+    const oldestMs = ports.clock.nowMs() - this.#options.retentionMs;
+    const expired = [...state.learners.all].filter(({ seenAtMs }) => seenAtMs < oldestMs);
+    for (const { id } of expired) await dismiss(this.#room, id);
+    if (expired.length === 0 || 0 < state.learners.size) return;
+    await this.#room.rotateCode();
+    this.#room.tellRoom();
   }
 
   /** Ends the timers and all connections. Must be called before the event log closes. */
   close(): void {
+    this.#isClosed = true;
+    this.#upkeep?.dispose();
     this.#room.close();
   }
 

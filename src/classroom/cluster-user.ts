@@ -7,18 +7,22 @@ const reserved = ['class', 'console', 'perf'];
 
 /**
  * Returns a learner's user name in the class's Kafka cluster. The learner owns the topics and groups whose names begin
- * with it and a hyphen.
+ * with it and a hyphen. In a cluster that has other users, the name always ends with a part of the learner's random id.
+ * Otherwise a learner named Billing would take over the user `billing` and the topics `billing-…`.
  */
-export function clusterUserOf({
-  id,
-  name,
-}: {
-  readonly id: string;
-  readonly name: string;
-}): string {
+export function clusterUserOf(
+  {
+    id,
+    name,
+  }: {
+    readonly id: string;
+    readonly name: string;
+  },
+  { hasOtherUsers = false } = {},
+): string {
   const lower = name.toLowerCase();
   const letters = lower.replaceAll(/[^a-z0-9]/g, '').slice(0, lettersMax);
   // No two learners have the same name. Only names without other characters stay different from each other.
-  if (letters === lower && !reserved.includes(letters)) return letters;
+  if (!hasOtherUsers && letters === lower && !reserved.includes(letters)) return letters;
   return `${letters === '' ? 'learner' : letters}_${id.slice(0, 6)}`;
 }

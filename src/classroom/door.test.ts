@@ -97,3 +97,35 @@ test('a learner has three tabs at most; a fourth one ends the first', async () =
   expect(first.closed).toEqual(['too many tabs']);
   expect(tabs.flatMap(({ closed }) => closed)).toEqual([]);
 });
+
+test('while many addresses guess the code, each has one try, and learners still join', async () => {
+  const room = await TestRoom.open();
+  const guess = async (address: string) => {
+    const browser = room.browser(address);
+    await browser.say({ type: 'join', code: 'AAAA-AAAA', name: 'Eve' });
+    return browser.last('refused')?.reason;
+  };
+  for (let n = 0; n < 300; n += 1) expect(await guess(`fd00::${n}`)).toBe('wrong-code');
+  expect(await guess('fd00::1')).toBe('too-many-tries');
+  expect((await room.join('Ada')).last('joined')).toBeDefined();
+});
+
+test('learners who join at the same moment get different users and respect the capacity', async () => {
+  const room = await TestRoom.open(undefined, { learnersMax: 2 });
+  const all = await Promise.all(['Ada', 'Ada', 'Bo'].map((name) => room.join(name)));
+  const results = all.map((each) => each.last('joined')?.user ?? each.last('refused')?.reason);
+  expect(results).toEqual(['ada', expect.stringMatching(/^ada2_/), 'full']);
+});
+
+test('a connection joins once, and is offline if it closes meanwhile', async () => {
+  const room = await TestRoom.open();
+  const browser = room.browser();
+  const joins = ['A', 'B'].map((name) =>
+    browser.say({ type: 'join', code: room.classroom.joinCode, name }),
+  );
+  browser.disconnect();
+  await Promise.all(joins);
+  expect((await room.teach()).last('teaching')?.learners).toMatchObject([
+    { name: 'A', isOnline: false },
+  ]);
+});

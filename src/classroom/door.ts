@@ -1,7 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../base/hex.ts';
 import type { EntryMessage } from './client-messages.ts';
-import { clusterUserOf } from './cluster-user.ts';
 import { cleanDisplayName, isLookAlike, numbered } from './display-name.ts';
 import { isSameCode } from './join-code.ts';
 import { type Connection, policyViolation, send } from './members.ts';
@@ -26,8 +25,13 @@ export class Door {
   readonly #room: Room;
   readonly #options: DoorOptions;
   readonly #failuresByAddress = new Map<string, RateLimit>();
+  /** Counts the wrong codes from all addresses. */
+  readonly #failures: RateLimit;
+  /** The names of learners whose events are on their way to the log. They already count as members. */
+  readonly #joining = new Map<Connection, string>();
 
   constructor(room: Room, options: DoorOptions) {
+    this.#failures = new RateLimit(room.ports.clock, { perSecond: 5, burst: 300 });
     this.#room = room;
     this.#options = options;
   }
@@ -39,6 +43,7 @@ export class Door {
   }
 
   async enter(connection: Connection, message: EntryMessage): Promise<void> {
+    if (this.#joining.has(connection)) return;
     const reason = await this.#admit(connection, message);
     if (reason !== undefined) send(connection, { type: 'refused', reason });
   }
@@ -106,7 +111,10 @@ export class Door {
   ): Promise<RefusalReason | undefined> {
     const room = this.#room;
     const { address } = connection.peer;
-    if (this.#failuresByAddress.get(address)?.hasLeft === false) return 'too-many-tries';
+    const failures = this.#failuresByAddress.get(address);
+    // While many addresses guess, each has one try. So guessing never locks out a learner at another address.
+    if (failures !== undefined && !(failures.hasLeft && this.#failures.hasLeft))
+      return 'too-many-tries';
     if (!isSameCode(code, room.state.code ?? '')) {
       this.#countFailure(address);
       return 'wrong-code';
@@ -114,7 +122,7 @@ export class Door {
     const { isLocked, settings, learners } = room.state;
     if (isLocked) return 'locked';
     const learnersMax = Math.min(settings.learnersMax, this.#options.learnersMax);
-    if (learnersMax <= learners.size) return 'full';
+    if (learnersMax <= learners.size + this.#joining.size) return 'full';
     const name = this.#nameFor(typed);
     if (typeof name !== 'string') return name.refusal;
     const id = room.newId();
@@ -122,7 +130,10 @@ export class Door {
     const atMs = room.ports.clock.nowMs();
     const isWaiting = settings.needsApproval;
     const tokenHash = hashOf(token);
-    await room.record({ type: 'joined', learner: id, name, tokenHash, isWaiting, atMs });
+    this.#joining.set(connection, name);
+    await room
+      .record({ type: 'joined', learner: id, name, tokenHash, isWaiting, atMs })
+      .finally(() => this.#joining.delete(connection));
     this.#seat(connection, id, token);
     return undefined;
   }
@@ -134,6 +145,7 @@ export class Door {
     if (name === undefined) return { refusal: 'bad-name' };
     if (isLookAlike(name, view.instructors)) return { refusal: 'bad-name' };
     const taken = new Set([...state.learners.all].map((learner) => learner.name.toLowerCase()));
+    for (const joining of this.#joining.values()) taken.add(joining.toLowerCase());
     const { roster } = state.settings;
     if (roster.length === 0) return numbered(name, taken);
     const listed = roster.find((each) => each.toLowerCase() === name.toLowerCase());
@@ -151,6 +163,7 @@ export class Door {
       this.#failuresByAddress.get(address) ??
       new RateLimit(this.#room.ports.clock, { perSecond: 1 / 6, burst: 10 });
     failures.take();
+    this.#failures.take();
     this.#failuresByAddress.set(address, failures);
     const [oldest] = this.#failuresByAddress.keys();
     if (addressesMax < this.#failuresByAddress.size && oldest !== undefined) {
@@ -171,7 +184,13 @@ export class Door {
     members.change(connection, { role: isWaiting ? 'waiting' : 'learner', id });
     if (isWaiting) send(connection, { type: 'waiting', token, name });
     else {
-      send(connection, { type: 'joined', token, name, passed, user: clusterUserOf(learner) });
+      send(connection, {
+        type: 'joined',
+        token,
+        name,
+        passed,
+        user: this.#room.ports.cluster.userOf(learner),
+      });
       send(connection, { type: 'board', board: this.#room.board(false) });
       if (hint?.isAccepted === null) send(connection, { type: 'hint', hint });
       if (state.hasCluster) send(connection, { type: 'cluster', isOpen: true });

@@ -131,6 +131,11 @@ async function control(
       return room.tellRoom();
     case 'cluster':
       return await setCluster(room, message.isOpen);
+    case 'broker':
+      await room.ports.cluster
+        .setBroker(message)
+        .catch(() => send(connection, { type: 'cluster-failed' }));
+      return room.tellRoom();
     default:
   }
 }

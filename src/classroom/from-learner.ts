@@ -16,7 +16,9 @@ export async function fromLearner(
     case 'checked':
       await room.record({ ...message, learner, atMs });
       confirmStored(connection, message.id);
-      return room.tellAbout(learner);
+      room.tellAbout(learner);
+      if (message.passed) await room.verify(learner, `${message.lesson}#${message.step}`);
+      return;
     case 'ask':
       await room.record({ type: 'asked', learner, question: message.question, atMs });
       confirmStored(connection, message.id);
@@ -64,7 +66,7 @@ export async function dismiss(room: Room, learner: string): Promise<void> {
     room.members.tell(role, { type: 'left', learner });
   }
   if (wasShown) room.tellBoard();
-  room.forgetLeavers();
+  room.rewriteSoon();
   await room.ports.cluster.disconnect(known);
 }
 

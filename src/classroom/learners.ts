@@ -71,6 +71,7 @@ function newLearner(event: ClassEvent & { readonly type: 'joined' }): LearnerSta
     step: null,
     atStepSinceMs: atMs,
     passed: [],
+    verified: [],
     failure: null,
     failures: [],
     question: null,
@@ -96,6 +97,9 @@ function change(
       return;
     case 'checked':
       check(learner, event);
+      return;
+    case 'verified':
+      learner.verified = [...new Set([...learner.verified, event.place])];
       return;
     case 'asked':
       learner.question = { text: event.question, askedAtMs: event.atMs, claimedBy: null };

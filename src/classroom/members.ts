@@ -57,6 +57,8 @@ export class Members {
 
   /** Gives a connection another role. Without a member, it becomes a visitor's again. */
   change(connection: Connection, member: Member = visitor): void {
+    // A connection can close while its entry is stored.
+    if (this.#byRole.get(connection.member.role)?.has(connection) !== true) return;
     this.remove(connection);
     Object.assign(connection, { member });
     this.add(connection);

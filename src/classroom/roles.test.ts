@@ -44,6 +44,7 @@ const fromInstructors: readonly Sample<(typeof instructorTypes)[number]>[] = [
   { type: 'lock', isLocked: true },
   { type: 'rotate' },
   { type: 'cluster', isOpen: true },
+  { type: 'broker', id: 1, isRunning: false },
 ];
 const learnerTypes = learnerMessageSchema.options.map((each) => each.shape.type.value);
 const instructorTypes = instructorMessageSchema.options.map((each) => each.shape.type.value);

@@ -8,7 +8,7 @@ import { Members, serviceRestart } from './members.ts';
 import { newCodeFor, type RoomAddress, roomOfCode, tokenFor } from './room-address.ts';
 import { RoomState } from './room-state.ts';
 import { Screens } from './screens.ts';
-import type { BoardView, LearnerView, RoomView } from './server-messages.ts';
+import type { BoardView, BrokerView, LearnerView, RoomView } from './server-messages.ts';
 
 /** A learner, as the class's Kafka cluster needs to know one. */
 export interface ClassLearner {
@@ -18,6 +18,14 @@ export interface ClassLearner {
 
 /** Port: the Kafka cluster that the class shares. */
 export interface ClassCluster {
+  /** The brokers that an instructor can kill. */
+  readonly brokers: readonly BrokerView[];
+  /** Kills a broker or starts it again. At most one broker is down at a time. */
+  setBroker(broker: BrokerView): Promise<void>;
+  /** Returns the learner's user name in the cluster. */
+  userOf(learner: ClassLearner): string;
+  /** Returns whether the cluster shows that the learner has done the step `<lesson>#<step>`. */
+  verify(learner: ClassLearner, place: string): Promise<boolean>;
   /**
    * Resolves when the brokers accept requests. Deletes the users and topics of learners who have left the class.
    */
@@ -49,6 +57,8 @@ export class Room {
   readonly screens: Screens;
   /** Events that are on their way to the log. */
   readonly #recording = new Set<Promise<void>>();
+  /** The steps that are being verified, as `<learner> <place>`. */
+  readonly #verifying = new Set<string>();
   #restarting: Promise<void> | undefined;
   #forgetting: Disposable | undefined;
 
@@ -67,6 +77,8 @@ export class Room {
     const expired = [...this.state.learners.all].filter(({ seenAtMs }) => seenAtMs < oldestMs);
     for (const { id } of expired) this.state.replay({ type: 'left', learner: id });
     if (hasLeavers || 0 < expired.length) await this.#rewriteLog();
+    // The code expires with the last learner.
+    if (0 < expired.length && this.state.learners.size === 0) await this.rotateCode();
     const { room, roomCount } = this.ports.address;
     const { code } = this.state;
     if (code === undefined || roomOfCode(code, roomCount) !== room) await this.rotateCode();
@@ -85,6 +97,23 @@ export class Room {
     } catch {
       await this.record({ type: 'cluster', isOpen: false });
     }
+    this.tellRoom();
+  }
+
+  /** Marks a step as verified if the class's cluster shows its result. */
+  async verify(id: string, place: string): Promise<void> {
+    const learner = this.state.learners.get(id);
+    const key = `${id} ${place}`;
+    if (learner === undefined || learner.verified.includes(place) || this.#verifying.has(key))
+      return;
+    this.#verifying.add(key);
+    try {
+      if (!(await this.ports.cluster.verify(learner, place))) return;
+      await this.record({ type: 'verified', learner: id, place });
+      this.tellAbout(id);
+    } finally {
+      this.#verifying.delete(key);
+    }
   }
 
   /** Stores an event, then changes the state. In the other order, a crash could undo what users have already seen. */
@@ -99,8 +128,8 @@ export class Room {
     }
   }
 
-  /** Within a minute, rewrites the event log without the learners who have left. */
-  forgetLeavers(): void {
+  /** Within a minute, rewrites the event log from the state. Learners who have left are then no longer in it. */
+  rewriteSoon(): void {
     this.#forgetting ??= this.ports.scheduler.after(forgetAfterMs, () => {
       this.#forgetting = undefined;
       // If it fails, the next start of the class does it.
@@ -150,7 +179,8 @@ export class Room {
       if (member.role === 'instructor') seats.set(member.seat, member.name);
     }
     const instructors = [...seats].map(([seat, name]) => ({ seat, name }));
-    return { code, isLocked, hasCluster, settings, driver, instructors };
+    const { brokers } = this.ports.cluster;
+    return { code, isLocked, hasCluster, brokers, settings, driver, instructors };
   }
 
   /** Returns what the class sees. Learners see votes only when the poll has ended. */

@@ -13,6 +13,8 @@ export interface LearnerView {
   readonly atStepSinceMs: number;
   /** Passed steps as `<lesson>#<step>`, reported by the learner's browser. */
   readonly passed: readonly string[];
+  /** The passed steps whose result the server has found in the class's cluster. */
+  readonly verified: readonly string[];
   /** The last check, if it failed. */
   readonly failure: CheckFailure | null;
   /** All failed checks by step, also of steps that have passed since. */
@@ -63,11 +65,18 @@ export interface RoomView {
   readonly isLocked: boolean;
   /** Whether the class shares a Kafka cluster now. */
   readonly hasCluster: boolean;
+  /** The brokers that an instructor can kill. Empty unless they run on the classroom server. */
+  readonly brokers: readonly BrokerView[];
   readonly settings: Settings;
   /** The instructors who are connected. */
   readonly instructors: readonly InstructorView[];
   /** The seat of the instructor who leads the class. */
   readonly driver: string | null;
+}
+
+export interface BrokerView {
+  readonly id: number;
+  readonly isRunning: boolean;
 }
 
 export interface InstructorView {

@@ -8,6 +8,7 @@ import {
 } from './named-checks.ts';
 import { measureSchema, type Prediction, predictionWordsSchema } from './prediction.ts';
 import { type SolutionCommand, toSolutionCommand } from './solution.ts';
+import { type StateCheck, stateChecksOf } from './state-checks.ts';
 
 /**
  * A lesson has two parts. `lab.yaml` holds the machines, checks and solutions for all languages. The front matter of
@@ -83,6 +84,12 @@ export const labFileSchema = z.strictObject({
     .string()
     .optional()
     .describe('For named checks. Default: port 9092 of every machine.'),
+  classCluster: z
+    .boolean()
+    .optional()
+    .describe(
+      'The lesson uses the class’s cluster in a class. The machines get `$CLUSTER` and `$ME`.',
+    ),
   preset: z
     .string()
     .regex(/^([\w-]+\/)?[a-z][a-z0-9-]*$/)
@@ -167,6 +174,8 @@ export interface Step {
   readonly id: string;
   readonly title: string;
   readonly checks: readonly Check[];
+  /** The same checks for a classroom server, if it can verify the step. */
+  readonly stateChecks?: readonly StateCheck[] | undefined;
   readonly hints: readonly string[];
   readonly solution: readonly SolutionCommand[];
 }
@@ -185,8 +194,9 @@ export function joinLab(lab: LabFile, words: LessonWords): LabSettings {
   sameIds('predictions', lab.predictions, words.predictions);
   const context: ProbeContext = {
     machines: lab.machines,
-    bootstrapServers:
-      lab.bootstrapServers ?? lab.machines.map((machine) => `${machine}:9092`).join(','),
+    bootstrapServers: lab.classCluster
+      ? '$CLUSTER'
+      : (lab.bootstrapServers ?? lab.machines.map((machine) => `${machine}:9092`).join(',')),
   };
   const steps = Object.entries(lab.steps).map(([stepId, step]): Step => {
     const { title, hints, checks, mistakes } = words.steps[stepId] ?? noWords;
@@ -202,6 +212,7 @@ export function joinLab(lab: LabFile, words: LessonWords): LabSettings {
         ...toProbe(check, context),
         ...mistakeOf(step.mistakes[checkId], mistakes[checkId], context),
       })),
+      ...(lab.classCluster && { stateChecks: stateChecksOf(Object.values(step.checks)) }),
       solution: step.solution.map(toSolutionCommand),
     };
   });

@@ -33,7 +33,10 @@ export interface ProbeContext {
   readonly bootstrapServers: string;
 }
 
-const topicName = z.string().regex(/^[\w.-]+$/, 'a topic name has letters, digits, ., _ and -');
+/** In a lesson for the class's cluster, `$ME` is the learner's user name. */
+const topicName = z
+  .string()
+  .regex(/^(\$ME-)?[\w.-]+$/, 'a topic name has letters, digits, ., _ and -');
 /** A file in the learner's home folder with the saved output of a tool. */
 const noteName = z.string().regex(/^[\w.-]+$/, 'a file name without a folder');
 const count = z.int().nonnegative();
@@ -54,6 +57,9 @@ export const namedCheckSchemas = {
   records: z
     .strictObject({ topic: topicName, atLeast: count })
     .describe('The end offsets of the topic’s partitions add up to at least this number.'),
+  setting: z
+    .strictObject({ topic: topicName, name: z.string(), value: z.string() })
+    .describe('A setting of the topic has this value.'),
   contents: z
     .strictObject({
       topic: topicName,
@@ -106,6 +112,10 @@ const probes: { readonly [N in CheckName]: (of: Parameters<N>, lab: ProbeContext
   records: ({ topic, atLeast }, lab) => ({
     exec: `kafka-get-offsets.sh --bootstrap-server ${lab.bootstrapServers} --topic ${topic}`,
     expect: { sum: `^${escaped(topic)}:\\d+:(\\d+)`, atLeast },
+  }),
+  setting: ({ topic, name, value }, lab) => ({
+    exec: `kafka-configs.sh --bootstrap-server ${lab.bootstrapServers} --describe --all --topic ${topic} | grep -F ' ${name}='`,
+    expect: { match: `^ *${escaped(name)}=${escaped(value)} ` },
   }),
   contents: ({ topic, values = 'text', match }, lab) => ({
     exec: [
@@ -180,6 +190,7 @@ function noShortIsr(replicationFactor: number): string {
   return fewer < 0 ? '' : `(?![\\s\\S]*Isr: (?:\\d+,){0,${fewer}}\\d*\\s)`;
 }
 
+/** Returns a pattern for the text. `$ME` matches any user name. */
 function escaped(text: string): string {
-  return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll('\\$ME', '\\w+');
 }

@@ -19,6 +19,8 @@ export class GatewayEndpoint implements Endpoint {
   readonly #switchboard: Switchboard;
   readonly #process: ConnectionProcess;
   readonly #connections = new Map<number, WorkerConnection>();
+  /** The index of the URL in use. */
+  #server = 0;
 
   constructor(gateway: Gateway, switchboard: Switchboard, scheduler: Scheduler) {
     this.machine = gateway.host;
@@ -40,7 +42,13 @@ export class GatewayEndpoint implements Endpoint {
       this.#switchboard.closed(this, number);
     });
     this.#connections.set(number, connection);
-    this.#join(connection, new WebSocket(`${this.#gateway.url}/${port}`));
+    const { urls } = this.#gateway;
+    const server = this.#server;
+    const socket = new WebSocket(`${urls[server]}/${port}`);
+    socket.onerror = () => {
+      this.#server = (server + 1) % urls.length;
+    };
+    this.#join(connection, socket);
   }
 
   reset(connection: number): void {

@@ -65,6 +65,7 @@ export interface KernelBoot {
   /** The id under which the browser keeps the machines; without it they end with the page. */
   readonly keepAs?: string | undefined;
   readonly gateway?: Gateway | undefined;
+  readonly env?: BootOptions['env'];
 }
 
 export interface KernelBooted {

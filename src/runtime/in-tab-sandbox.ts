@@ -49,7 +49,8 @@ export class InTabProvider implements SandboxProvider {
   async boot(options: BootOptions): Promise<InTabSandbox> {
     options.onProgress?.('Starting the kernel');
     const { kernel: kernelUrl, program, node, inspector } = this.#options.workers;
-    const workers = { program: absolute(program), node: absolute(node) };
+    const nodeUrl = options.gateway === undefined ? absolute(node) : onOwnOrigin(absolute(node));
+    const workers = { program: absolute(program), node: nodeUrl };
     const ofPage = await pageWorkersIfNeeded(workers);
     const worker = new Worker(kernelUrl, { type: 'module' });
     const terminate = () => {
@@ -74,6 +75,7 @@ export class InTabProvider implements SandboxProvider {
         spillAboveBytes,
         keepAs: options.keepAs,
         gateway: options.gateway,
+        env: options.env,
       };
       const booting = kernel.call('boot', request, ofPage && [ofPage.port]);
       const { disk, restored } = await Promise.race([booting, failed, aborted]);
@@ -95,6 +97,14 @@ export class InTabProvider implements SandboxProvider {
 async function pageWorkersIfNeeded(urls: WorkerUrls) {
   if (!navigator.userAgent.includes('Firefox/')) return undefined;
   return (await import('./page-workers.ts')).serveWorkers(urls);
+}
+
+/**
+ * Returns a URL that runs a worker's script on an opaque origin. The worker cannot reach the site's storage. The server
+ * must allow other origins to load the script.
+ */
+function onOwnOrigin(url: string): string {
+  return `data:text/javascript,${encodeURIComponent(`import ${JSON.stringify(url)};`)}`;
 }
 
 function absolute(url: string): string {

@@ -74,10 +74,12 @@ async function keepLab(kernel: Kernel, page: Port, labId: string | undefined) {
 async function workerHost({
   workers,
   pageWorkers,
+  gateway,
 }: KernelBoot): Promise<Omit<KernelHost, 'disks'>> {
   return {
-    // Firefox learned `waitAsync` late.
-    sharesMemory: self.crossOriginIsolated && typeof Atomics.waitAsync === 'function',
+    // Firefox learned `waitAsync` late. With a gateway, learners' programs have another origin and cannot share memory.
+    sharesMemory:
+      gateway === undefined && self.crossOriginIsolated && typeof Atomics.waitAsync === 'function',
     nowMs: () => Date.now(),
     after: (delayMs, task) => {
       setTimeout(task, delayMs);

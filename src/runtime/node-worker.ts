@@ -6,6 +6,10 @@ import { runNode } from './nodejs/run-node.ts';
 import { ProcessContext } from './process/process-context.ts';
 import type { ProcessStart } from './system-calls.ts';
 
+// With the service worker's cache, a program could replace the site's pages. A new worker would have the cache again.
+Reflect.deleteProperty(WorkerGlobalScope.prototype, 'caches');
+Reflect.deleteProperty(self, 'Worker');
+
 /** A worker that is a Node process: learners' own programs. */
 self.onmessage = (event: MessageEvent<ProcessStart>) => {
   const scheduler = new BrowserScheduler();

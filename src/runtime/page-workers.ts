@@ -26,13 +26,15 @@ export interface PageWorkers {
 }
 
 /** Starts and ends workers in the page when the kernel requests it. */
-export function serveWorkers(urls: WorkerUrls): PageWorkers {
+export async function serveWorkers(urls: WorkerUrls): Promise<PageWorkers> {
+  const frame = urls.node.startsWith('data:') ? await openWorkerFrame() : undefined;
   const [near, far] = openChannel();
   const all = new Set<ProcessWorker>();
   const byPid = new Map<number, ProcessWorker>();
   let hasEnded = false;
   const startWorker = pooledWorkers(urls, (url) => {
-    const worker = new Worker(url, { type: 'module' });
+    const owner = (url === urls.node ? frame?.contentWindow?.self : undefined) ?? self;
+    const worker = new owner.Worker(url, { type: 'module' });
     // The pool refills after a delay.
     if (hasEnded) worker.terminate();
     all.add(worker);
@@ -58,8 +60,24 @@ export function serveWorkers(urls: WorkerUrls): PageWorkers {
       hasEnded = true;
       near.close();
       for (const worker of all) worker.terminate();
+      frame?.remove();
     },
   };
+}
+
+/**
+ * Opens an empty frame that creates the workers for learners' programs. A worker from a `data:` URL inherits the security
+ * policy of its creator, and the page's policy forbids `eval`.
+ */
+function openWorkerFrame(): Promise<HTMLIFrameElement> {
+  const frame = Object.assign(document.createElement('iframe'), {
+    src: '/workers.html',
+    hidden: true,
+  });
+  return new Promise((resolve) => {
+    frame.onload = () => resolve(frame);
+    document.body.append(frame);
+  });
 }
 
 /** Returns the kernel's function that runs a process in a worker of the page. */

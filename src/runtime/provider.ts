@@ -24,8 +24,10 @@ export interface BootOptions {
    * fresh machines.
    */
   readonly keepAs?: string;
-  /** In-tab machines only. */
+  /** In-tab machines only. With a gateway, learners' programs run on an origin of their own. */
   readonly gateway?: Gateway | undefined;
+  /** More environment variables for all machines. In-tab machines only. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
 }
 
 /**
@@ -35,8 +37,8 @@ export interface BootOptions {
 export interface Gateway {
   readonly host: string;
   readonly ports: readonly number[];
-  /** The port is added, such as `ws://laptop:4321/classroom/kafka/9092`. */
-  readonly url: string;
+  /** The port is added, such as `ws://laptop:4321/classroom/kafka/9092`. If one server is down, the next one is used. */
+  readonly urls: readonly string[];
   /** The first message of each WebSocket. Tells the server which browser it is. */
   readonly token: string;
 }

@@ -1,6 +1,7 @@
 import type { ClassEvent, EventLog } from '../classroom/class-event.ts';
 import { Classroom, type ClassroomOptions } from '../classroom/classroom.ts';
 import type { ClientMessage } from '../classroom/client-messages.ts';
+import { clusterUserOf } from '../classroom/cluster-user.ts';
 import type { ClassCluster, ClassLearner } from '../classroom/room.ts';
 import type { ServerMessage } from '../classroom/server-messages.ts';
 import { SeededRandom } from '../host/virtual/seeded-random.ts';
@@ -28,6 +29,16 @@ export class MemoryLog implements EventLog {
 export class RecordedCluster implements ClassCluster {
   readonly calls: string[] = [];
   isBroken = false;
+  readonly brokers = [];
+  readonly userOf = clusterUserOf;
+  /** The steps whose results are in the cluster, as `<name> <place>`. */
+  readonly done = new Set<string>();
+  async verify({ name }: ClassLearner, place: string): Promise<boolean> {
+    return this.done.has(`${name} ${place}`);
+  }
+  async setBroker(): Promise<void> {
+    this.calls.push('broker');
+  }
   async open(): Promise<void> {
     if (this.isBroken) throw new Error('the brokers did not start');
     this.calls.push('open');

@@ -43,7 +43,7 @@ export class Kernel implements KernelServices {
     const machines = new Map<string, Machine>();
     for (const name of boot.machines) {
       const files = { ...boot.files['*'], ...boot.files[name] };
-      const plan = { name, machines: boot.machines, files };
+      const plan = { name, machines: boot.machines, files, env: boot.env };
       const machine = createMachine(plan, () => host.nowMs(), newBody);
       machine.files.markUnchanged();
       machines.set(name, machine);

@@ -16,6 +16,7 @@ export interface MachinePlan {
   /** All machines of the lab, in order. */
   readonly machines: readonly string[];
   readonly files: Readonly<Record<string, FileContent>>;
+  readonly env?: Machine['environment'] | undefined;
 }
 
 const kafkaHome = '/opt/kafka_2.13-3.8.0';
@@ -60,7 +61,7 @@ export function createMachine(
     const bytes = typeof content === 'string' ? encoder.encode(content) : content;
     files.write(path, bytes, mode ?? (isScript(bytes) ? 0o755 : 0o644));
   }
-  return { name: plan.name, files, environment: environmentOf(plan.name) };
+  return { name: plan.name, files, environment: { ...environmentOf(plan.name), ...plan.env } };
 }
 
 /** It begins with `#!`. */

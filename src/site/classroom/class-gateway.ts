@@ -1,5 +1,6 @@
+import { bootstrapPort, brokersMax, clusterHost } from '../../classroom/cluster-address.ts';
 import type { Gateway } from '../../runtime/provider.ts';
-import { readClassToken } from './class-token.ts';
+import { readClassItem, readClassToken } from './class-token.ts';
 
 /**
  * The way from this browser's lab to the Kafka cluster of the class. Undefined outside a class. The server refuses
@@ -8,6 +9,15 @@ import { readClassToken } from './class-token.ts';
 export function classGateway(): Gateway | undefined {
   const token = readClassToken();
   if (token === undefined) return undefined;
-  const url = `${location.origin.replace(/^http/, 'ws')}/classroom/kafka`;
-  return { host: 'classroom', ports: [9092, 9093, 9094], url, token };
+  const servers = [location.origin, ...(readClassItem('servers')?.split(' ') ?? [])];
+  const urls = servers.map((server) => `${server.replace(/^http/, 'ws')}/classroom/kafka`);
+  const ports = Array.from({ length: 1 + brokersMax }, (_, at) => bootstrapPort + at);
+  return { host: clusterHost, ports, urls, token };
+}
+
+/** Returns the variables of a lesson for the class's cluster. Outside a class, the lab's machines are the cluster. */
+export function classEnvironment(machines: readonly string[]): Readonly<Record<string, string>> {
+  const user = readClassItem('user');
+  if (user !== undefined) return { CLUSTER: `${clusterHost}:${bootstrapPort}`, ME: user };
+  return { CLUSTER: machines.map((machine) => `${machine}:9092`).join(','), ME: 'learner' };
 }

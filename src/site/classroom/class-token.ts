@@ -1,18 +1,30 @@
-const key = 'classroom-token';
+/** What a browser keeps about its class: the token, the user name in the cluster, and the other servers. */
+type ClassItem = 'token' | 'user' | 'servers';
 
 /** Returns the token with which this browser rejoins its class. Undefined outside a class. */
 export function readClassToken(): string | undefined {
+  return readClassItem('token');
+}
+
+/** Stores the token. Without a token, forgets the class. */
+export function storeClassToken(token: string | undefined): void {
+  storeClassItem('token', token);
+  if (token === undefined)
+    for (const item of ['user', 'servers'] as const) storeClassItem(item, undefined);
+}
+
+export function readClassItem(item: ClassItem): string | undefined {
   try {
-    return localStorage.getItem(key) ?? undefined;
+    return localStorage.getItem(`classroom-${item}`) ?? undefined;
   } catch {
     return undefined;
   }
 }
 
-export function storeClassToken(token: string | undefined): void {
+export function storeClassItem(item: ClassItem, value: string | undefined): void {
   try {
-    if (token === undefined) localStorage.removeItem(key);
-    else localStorage.setItem(key, token);
+    if (value === undefined) localStorage.removeItem(`classroom-${item}`);
+    else localStorage.setItem(`classroom-${item}`, value);
   } catch {
     // Without storage, the learner has to join again after a reload.
   }

@@ -1,9 +1,11 @@
 import type { ClientMessage } from '../../classroom/client-messages.ts';
 import type { Language } from '../../course/lesson.ts';
+import { withPassedStep } from '../../course/progress.ts';
 import { classTexts } from '../i18n/class-texts.ts';
 import { fill } from '../i18n/strings.ts';
+import { changeProgress } from '../islands/progress-store.ts';
 import { ClassConnection } from './class-connection.ts';
-import { storeClassToken } from './class-token.ts';
+import { storeClassItem, storeClassToken } from './class-token.ts';
 import { refusalText } from './refusal.ts';
 
 /**
@@ -24,6 +26,19 @@ function fieldValue(name: string): string {
 
 function show(text: string): void {
   if (status !== null) status.textContent = text;
+}
+
+/** Ticks the steps that the learner has passed on another device. */
+async function takeProgress(passed: readonly string[]): Promise<void> {
+  const versions: Record<string, string> = JSON.parse(form?.dataset['versions'] ?? '{}');
+  for (const place of passed) {
+    const [id = '', step = ''] = place.split('#');
+    const contentHash = versions[id];
+    if (contentHash === undefined) continue;
+    await changeProgress({ id, contentHash }, (progress) =>
+      withPassedStep(progress, step, Date.now()),
+    );
+  }
 }
 
 function enter(first: ClientMessage): void {
@@ -54,7 +69,8 @@ function enter(first: ClientMessage): void {
           return;
         case 'joined':
           storeClassToken(message.token);
-          location.href = `/${lang}/`;
+          storeClassItem('user', message.user);
+          void takeProgress(message.passed).finally(() => location.assign(`/${lang}/`));
           return;
         default:
       }

@@ -7,7 +7,7 @@ import { fill } from '../i18n/strings.ts';
 import { watchCurrentStep } from '../islands/current-step.ts';
 import { button, element } from '../lab/panels/dom.ts';
 import { ClassConnection } from './class-connection.ts';
-import { readClassToken, storeClassToken } from './class-token.ts';
+import { readClassToken, storeClassItem, storeClassToken } from './class-token.ts';
 import { LearnerBoard } from './learner-board.ts';
 import { LearnerSharing } from './learner-sharing.ts';
 import { refusalText } from './refusal.ts';
@@ -57,6 +57,7 @@ const connection = new ClassConnection({
     return token === undefined ? undefined : { type: 'resume', token };
   },
   onMessage,
+  onServers: (others) => storeClassItem('servers', others.join(' ')),
   onLost: () => {
     state.textContent = texts.lost;
     // The server forgets what was allowed.
@@ -92,6 +93,7 @@ function onMessage(message: ServerMessage): void {
   switch (message.type) {
     case 'joined':
       state.textContent = fill(texts.inClass, { name: message.name });
+      storeClassItem('user', message.user);
       showDeviceLink(message.token, message.name);
       cluster.replaceChildren(
         `${texts.classCluster} `,

@@ -86,7 +86,7 @@ function learnerRow(learner: LearnerView, context: RosterContext): HTMLTableRowE
   return element('tr', { 'data-learner': id, 'data-needs-help': 0 < needOf(learner) }, [
     element('th', { scope: 'row' }, [name, ' ', ...state]),
     element('td', {}, placeOf(learner, context)),
-    element('td', {}, [progressOf(learner, context)]),
+    element('td', {}, [progressOf(learner, context), sourcesOf(learner, texts)]),
     element('td', { class: 'class-found' }, [trouble]),
     element('td', { class: 'class-actions' }, [
       button(texts.watch, () => watch(learner), { 'data-action': 'watch' }),
@@ -101,6 +101,14 @@ function placeOf(learner: LearnerView, { lessons, texts }: RosterContext): (Node
   const step = lesson.steps.find(({ id }) => id === learner.step);
   const since = fill(texts.sinceMinutes, { minutes: minutesAtStep(learner) });
   return [lesson.title, element('br'), step?.title ?? '', ' ', element('small', {}, [since])];
+}
+
+/** Says how many of all passed steps the server has verified, and how many the browser has only reported. */
+function sourcesOf({ passed, verified }: LearnerView, texts: TeachTexts): Node | string {
+  if (passed.length === 0) return '';
+  const reported = passed.filter((place) => !verified.includes(place)).length;
+  const text = fill(texts.sources, { verified: verified.length, reported });
+  return element('div', {}, [element('small', {}, [text])]);
 }
 
 /** Shows a mark for each step of the learner's lesson, filled if the step is passed. */

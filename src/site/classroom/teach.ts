@@ -14,6 +14,7 @@ import { ClassConnection } from './class-connection.ts';
 import { type LessonIndex, loadLessons } from './lesson-index.ts';
 import { roomTable } from './room-table.ts';
 import { needOf, Roster } from './roster.ts';
+import { drawCluster } from './teach-cluster.ts';
 import { connectDoor, drawDoor, drawQuestions, drawWaiting } from './teach-door.ts';
 import { TeachLead } from './teach-lead.ts';
 import { part, type TeachPage } from './teach-page.ts';
@@ -33,7 +34,7 @@ const noBoard = { nowMs: 0, announcement: null, lead: null, timer: null, poll: n
 const page = {
   texts,
   learners,
-  room: { ...noRoom, settings } as RoomView,
+  room: { ...noRoom, brokers: [], settings } as RoomView,
   board: noBoard as BoardView,
   seat: readSeat(),
   send: (message: Parameters<TeachPage['send']>[0]) => connection.send(message),
@@ -148,8 +149,7 @@ function draw(): void {
   part('status').textContent = fill(texts.count, { count: inside.length, stuck });
   part('code').textContent = room.code;
   part('lock').textContent = room.isLocked ? texts.unlock : texts.lock;
-  part('cluster').textContent = room.hasCluster ? texts.closeCluster : texts.openCluster;
-  part('cluster-use').hidden = !room.hasCluster;
+  drawCluster(page);
   part('empty').hidden = 0 < inside.length;
   part('table').hidden = inside.length === 0;
   drawDoor(page);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { createSiteServer } from '../../../scripts/site-server.mjs';
+import { createSiteServer, readVerifiedSteps } from '../../../scripts/site-server.mjs';
 import { openClassroom, type RunningClassroom } from '../../bin/classroom.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 
@@ -23,7 +23,7 @@ async function serve(port: number): Promise<void> {
   server = createSiteServer({ classServers: () => [] });
   server.listen(port, '127.0.0.1');
   await new Promise((resolve) => server.once('listening', resolve));
-  classroom = await openClassroom(server, { folder });
+  classroom = await openClassroom(server, { folder, verifiedSteps: readVerifiedSteps() });
 }
 
 async function stop(): Promise<void> {
@@ -127,7 +127,9 @@ test('a whole class: join, progress, stuck, help, a shared screen, follow, hand 
   await screen.getByText('You can type in this terminal.').waitFor();
   await screen.locator('.xterm').click();
   await instructor.keyboard.type('echo from-$((40+2))\n');
-  await expect.poll(() => ada.evaluate('lab.screen("worker1")')).toContain('from-42');
+  await expect
+    .poll(() => ada.evaluate('lab.screen("worker1")'), { timeout: 30_000 })
+    .toContain('from-42');
   await screen.locator('.xterm-rows').getByText('from-42').first().waitFor();
   await ada.locator('.class-badge').first().getByRole('button', { name: 'Stop' }).click();
   await screen.waitFor({ state: 'detached' });
@@ -169,6 +171,39 @@ test('a whole class: join, progress, stuck, help, a shared screen, follow, hand 
   expect(read.stdout).toBe('hello from Ada\n');
   const deleted = await run(bo, `kafka-topics.sh --delete ${to}`);
   expect(deleted.stdout + deleted.stderr).toContain('TopicAuthorizationException');
+
+  // A learner's program reaches the cluster, but has another origin than the page with the token.
+  const program = `
+    try { indexedDB.open("brokerlab"); } catch (error) { console.log(self.origin, error.name); }
+    const admin = new (require("kafkajs").Kafka)({ brokers: ["classroom:9092"] }).admin();
+    console.log((await admin.fetchTopicOffsets("class-room")).length);
+    await admin.disconnect();`;
+  expect(await run(ada, `node -e '${program}'`)).toMatchObject({
+    stdout: 'null SecurityError\n3\n',
+  });
+
+  // The server verifies a step on the class's cluster.
+  await instructor.getByRole('button', { name: 'Let them go' }).click();
+  await ada.goto(`${origin}/en/06-class/03-one-failure/`);
+  await ada.evaluate('lab.solve("topic")');
+  await ada.locator('lesson-step[data-step="topic"] [data-action="check"]').click();
+  await instructor.getByText('1 verified, 1 reported').waitFor();
+  const saving = instructor.waitForEvent('download');
+  await instructor.getByRole('button', { name: 'Results as JSON' }).click();
+  expect(JSON.parse(readFileSync(await (await saving).path(), 'utf8'))).toContainEqual({
+    name: 'Ada',
+    lesson: '06-class/03-one-failure',
+    step: 'topic',
+    result: 'passed',
+    source: 'verified',
+  });
+
+  // The progress comes along to another device.
+  const link = (await ada.locator('.class-device code').textContent()) ?? '';
+  const phone = await open(link.slice(origin.length));
+  await phone.getByText('In class as Ada').waitFor();
+  await openLesson(phone);
+  await phone.locator('lesson-step[data-step="broker"][data-passed]').waitFor();
 }, 300_000);
 
 test('a class continues after its server was restarted, and on another device', async () => {
@@ -228,3 +263,17 @@ test('with approval, learners wait until the instructor lets them in', async () 
   await instructor.getByRole('button', { name: 'Let in', exact: true }).click();
   await eli.getByText('In class as Eli').waitFor();
 }, 60_000);
+
+test('pages of a class run no inline script and forbid frames, in every browser', async () => {
+  const page = await open('/en/class/');
+  await expect(page.addScriptTag({ content: 'window.isHacked = true' })).rejects.toThrow(
+    'Content Security Policy',
+  );
+  const url = `${origin.replace('laptop.test', '127.0.0.1')}/en/class/teach/`;
+  const { headers } = await fetch(url, { headers: { 'user-agent': 'Firefox/140.0' } });
+  expect(headers.get('content-security-policy')).toMatch(
+    /script-src 'self';.*frame-ancestors 'none'/,
+  );
+  expect((await fetch(url, { method: 'POST' })).status).toBe(405);
+  expect((await fetch(new URL('/..%2fpackage.json', url))).status).toBe(404);
+});

@@ -23,7 +23,12 @@ export const teachEn = {
   openCluster: 'Open a Kafka cluster for the class',
   closeCluster: 'Close the class’s Kafka cluster',
   clusterUse: 'Three brokers run on this server. In every learner’s terminal they are {address}.',
-  clusterFailed: 'The cluster did not start. The server may be too busy. Please try again.',
+  namedClusterUse: 'In every learner’s terminal, the class’s cluster is {address}.',
+  killBroker: 'Kill broker {id}',
+  startBroker: 'Start broker {id}',
+  sources: 'all lessons: {verified} verified, {reported} reported',
+  clusterFailed:
+    'The cluster did not start. The server’s terminal shows the reason. Please try again.',
   wait: 'One moment',
   lead: 'Lead the class',
   youLead: 'You lead the class.',

@@ -3,7 +3,7 @@ import type { CheckOptions, CheckResult, ExecResult, LabReader } from '../../cou
 import { type SavedFiles, withFile } from '../../course/progress.ts';
 import { type SolutionCommand, toSolutionCommand } from '../../course/solution.ts';
 import type { BootOptions, Sandbox } from '../../runtime/provider.ts';
-import { classGateway } from '../classroom/class-gateway.ts';
+import { classEnvironment, classGateway } from '../classroom/class-gateway.ts';
 import { fill } from '../i18n/strings.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
 import { changeProgress, forgetProgress, readRestoration } from '../islands/progress-store.ts';
@@ -98,6 +98,7 @@ class LabApp implements RunningLab {
       files: await this.#filesOf(saved),
       keepAs: this.#slot.id,
       gateway: classGateway(),
+      env: lesson.lab.classCluster ? classEnvironment(lesson.lab.machines) : undefined,
       onProgress: (step) => setStatus(`${text.starting}: ${step}`),
     };
     // Machines whose page was left during the lesson's start commands are only half prepared.

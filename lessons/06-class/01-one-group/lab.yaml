@@ -1,0 +1,57 @@
+minutes: 20
+machines: [worker1, worker2, worker3]
+classCluster: true
+preset: 03-kraft/three-nodes
+start:
+  - run: if [ $CLUSTER != classroom:9092 ]; then kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties && kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties; fi
+    machine: worker1
+  - run: if [ $CLUSTER != classroom:9092 ]; then kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties && kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties; fi
+    machine: worker2
+  - run: if [ $CLUSTER != classroom:9092 ]; then kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties && kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties; fi
+    machine: worker3
+  - run: if [ $CLUSTER != classroom:9092 ]; then until [ $(kafka-broker-api-versions.sh --bootstrap-server $CLUSTER | grep -c '(id:') = 3 ]; do sleep 1; done; fi
+    timeoutMs: 90000
+  # In a class, this waits until the instructor has opened the cluster.
+  - run: until kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic class-orders --partitions 12 --replication-factor 3; do sleep 2; done
+    timeoutMs: 600000
+steps:
+  join:
+    checks:
+      member:
+        exec: kafka-consumer-groups.sh --bootstrap-server $CLUSTER --describe --group class-kitchen --members | grep -c " $ME "
+        expect: {sum: '^(\d+)', atLeast: 1}
+        withinMs: 20000
+    solution:
+      - kafka-console-consumer.sh --bootstrap-server $CLUSTER --topic class-orders --group class-kitchen --consumer-property client.id=$ME --consumer-property session.timeout.ms=10000 --property print.partition=true >> ~/orders.txt 2>&1 &
+  order:
+    checks:
+      orders:
+        exec: timeout 12 kafka-console-consumer.sh --bootstrap-server $CLUSTER --topic class-orders --from-beginning --timeout-ms 5000 | grep -cx "tea for $ME"
+        timeoutMs: 30000
+        expect: {sum: '^(\d+)', atLeast: 24}
+        withinMs: 10000
+    solution:
+      - 'seq 1 24 | sed "s/.*/$ME-&:tea for $ME/" | kafka-console-producer.sh --bootstrap-server $CLUSTER --topic class-orders --property parse.key=true --property key.separator=:'
+  second:
+    checks:
+      member:
+        exec: kafka-consumer-groups.sh --bootstrap-server $CLUSTER --describe --group class-kitchen --members | grep -c " $ME-2 "
+        expect: {sum: '^(\d+)', atLeast: 1}
+        withinMs: 20000
+    solution:
+      - run: kafka-console-consumer.sh --bootstrap-server $CLUSTER --topic class-orders --group class-kitchen --consumer-property client.id=$ME-2 --consumer-property session.timeout.ms=10000 --property print.partition=true >> ~/orders.txt 2>&1 &
+        machine: worker2
+  task:
+    checks:
+      topic:
+        topic: {name: $ME-orders, partitions: 4}
+      records:
+        records: {topic: $ME-orders, atLeast: 20}
+      read:
+        committed: {group: $ME-kitchen, topic: $ME-orders, atLeast: 20}
+        withinMs: 6000
+    solution:
+      - kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic $ME-orders --partitions 4 --replication-factor 3
+      - seq 1 20 | kafka-console-producer.sh --bootstrap-server $CLUSTER --topic $ME-orders
+      - run: kafka-console-consumer.sh --bootstrap-server $CLUSTER --topic $ME-orders --group $ME-kitchen --from-beginning --max-messages 20 --timeout-ms 30000
+        timeoutMs: 60000

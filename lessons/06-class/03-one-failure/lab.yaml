@@ -1,0 +1,75 @@
+minutes: 25
+machines: [worker1, worker2, worker3]
+classCluster: true
+preset: 03-kraft/three-nodes
+start:
+  - run: if [ $CLUSTER != classroom:9092 ]; then kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties && kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties; fi
+    machine: worker1
+  - run: if [ $CLUSTER != classroom:9092 ]; then kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties && kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties; fi
+    machine: worker2
+  - run: if [ $CLUSTER != classroom:9092 ]; then kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties && kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties; fi
+    machine: worker3
+  - run: if [ $CLUSTER != classroom:9092 ]; then until [ $(kafka-broker-api-versions.sh --bootstrap-server $CLUSTER | grep -c '(id:') = 3 ]; do sleep 1; done; fi
+    timeoutMs: 90000
+  # In a class, this waits until the instructor has opened the cluster.
+  - run: until kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic $ME-till --partitions 1 --replication-factor 3 --config min.insync.replicas=3; do sleep 2; done
+    timeoutMs: 600000
+steps:
+  topic:
+    checks:
+      topic:
+        topic: {name: $ME-sales, partitions: 3, replicationFactor: 3}
+        withinMs: 5000
+    solution:
+      - kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic $ME-sales --partitions 3 --replication-factor 3
+  kill:
+    checks:
+      records:
+        records: {topic: $ME-sales, atLeast: 800}
+        withinMs: 15000
+      two-copies:
+        exec: kafka-topics.sh --bootstrap-server $CLUSTER --describe --topic $ME-sales
+        expect: {match: 'Isr: \d+,\d+\s'}
+        withinMs: 15000
+    solution:
+      - run: kafka-producer-perf-test.sh --topic $ME-sales --num-records 800 --record-size 200 --throughput 20 --producer-props bootstrap.servers=$CLUSTER acks=all & sleep 5; lab kill worker3; wait %1
+        timeoutMs: 180000
+  till:
+    checks:
+      refused:
+        file: /home/learner/till.txt
+        expect: {match: NotEnoughReplicas|NOT_ENOUGH_REPLICAS}
+    solution:
+      - run: echo receipt | kafka-console-producer.sh --bootstrap-server $CLUSTER --topic $ME-till 2>&1 | tee ~/till.txt
+        timeoutMs: 90000
+  incident:
+    checks:
+      receipt:
+        records: {topic: $ME-till, atLeast: 1}
+        withinMs: 5000
+      two-copies:
+        setting: {topic: $ME-till, name: min.insync.replicas, value: '2'}
+    solution:
+      - kafka-configs.sh --bootstrap-server $CLUSTER --alter --topic $ME-till --add-config min.insync.replicas=2
+      # After a reload of the page, the brokers may still elect a leader.
+      - run: echo receipt | kafka-console-producer.sh --bootstrap-server $CLUSTER --topic $ME-till --message-send-max-retries 60
+        timeoutMs: 90000
+  back:
+    checks:
+      in-sync:
+        topic: {name: $ME-sales, replicationFactor: 3, inSync: true}
+        withinMs: 45000
+    solution:
+      - if [ $CLUSTER != classroom:9092 ]; then lab start worker3; fi
+  task:
+    checks:
+      copies:
+        topic: {name: $ME-wages, replicationFactor: 3}
+      acknowledged:
+        setting: {topic: $ME-wages, name: min.insync.replicas, value: '2'}
+      records:
+        records: {topic: $ME-wages, atLeast: 10}
+    solution:
+      - kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic $ME-wages --partitions 1 --replication-factor 3
+      - kafka-configs.sh --bootstrap-server $CLUSTER --alter --topic $ME-wages --add-config min.insync.replicas=2
+      - seq 1 10 | kafka-console-producer.sh --bootstrap-server $CLUSTER --topic $ME-wages
