@@ -32,6 +32,9 @@ steps:
         expect: {match: 'Isr: \d+,\d+\s'}
         withinMs: 15000
     solution:
+      # After a reload of the page, worker3 may have the only replicas in sync.
+      - run: if [ $CLUSTER != classroom:9092 ]; then lab start worker3; until [ $(kafka-broker-api-versions.sh --bootstrap-server $CLUSTER | grep -c 'Produce(0)') = 3 ] && [ $(kafka-topics.sh --bootstrap-server $CLUSTER --describe | grep -c 'Isr. .,.,.') -ge 4 ]; do sleep 1; done; fi
+        timeoutMs: 120000
       - run: kafka-producer-perf-test.sh --topic $ME-sales --num-records 800 --record-size 200 --throughput 20 --producer-props bootstrap.servers=$CLUSTER acks=all & sleep 5; lab kill worker3; wait %1
         timeoutMs: 180000
   till:
