@@ -203,3 +203,16 @@ test('an active learner keeps a verified step when Kafka deletes the oldest even
     { name: 'Ada', verified: [`${lesson}#read`] },
   ]);
 });
+
+test('the log of a busy class stays short, and every check still counts', async () => {
+  const log = new MemoryLog();
+  const room = await TestRoom.open(log);
+  const ada = await room.join('Ada');
+  for (let n = 0; n < 2_500; n += 1) {
+    room.clock.advance(100);
+    await ada.say({ type: 'checked', lesson, step: 'read', passed: false, found: '' });
+  }
+  expect(log.events.length).toBeLessThan(1_100);
+  const instructor = await (await TestRoom.open(log, {}, room.clock)).teach();
+  expect(instructor.last('teaching')?.learners).toMatchObject([{ failure: { count: 2_500 } }]);
+});

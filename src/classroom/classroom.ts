@@ -104,6 +104,8 @@ export class Classroom {
   }
 
   async #receive(connection: Connection, text: string): Promise<void> {
+    // The browser repeats the message to the next leader.
+    if (this.#isClosed) return;
     if (!connection.limit.take()) {
       connection.peer.close(policyViolation, 'too many messages');
       return;

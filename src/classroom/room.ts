@@ -49,6 +49,11 @@ export interface RoomPorts {
 /** How long the event log may still hold the events of learners who have left. One rewrite serves all of them. */
 const forgetAfterMs = 60_000;
 
+/** Returns the number of events above which the log is rewritten. A new leader reads all of them while the class waits. */
+function eventsMax(learnerCount: number): number {
+  return 1_000 + 20 * learnerCount;
+}
+
 /** A class: its state, its connections, and how changes reach them. */
 export class Room {
   readonly ports: RoomPorts;
@@ -59,6 +64,8 @@ export class Room {
   readonly #recording = new Set<Promise<void>>();
   /** The steps that are being verified, as `<learner> <place>`. */
   readonly #verifying = new Set<string>();
+  /** The number of events that were read or stored since the last rewrite. */
+  #eventCount = 0;
   #restarting: Promise<void> | undefined;
   #forgetting: Disposable | undefined;
 
@@ -73,6 +80,7 @@ export class Room {
     for await (const event of this.ports.log.read()) {
       if (event.type === 'left') hasLeavers = true;
       this.state.replay(event);
+      this.#eventCount += 1;
     }
     const expired = [...this.state.learners.all].filter(({ seenAtMs }) => seenAtMs < oldestMs);
     for (const { id } of expired) this.state.replay({ type: 'left', learner: id });
@@ -126,6 +134,10 @@ export class Room {
     } finally {
       this.#recording.delete(recorded);
     }
+    this.#eventCount += 1;
+    if (eventsMax(this.state.learners.size) < this.#eventCount) {
+      this.#rewriteLog().catch(() => undefined);
+    }
   }
 
   /** Within a minute, rewrites the event log from the state. Learners who have left are then no longer in it. */
@@ -145,6 +157,7 @@ export class Room {
 
   /** New events wait until the log is written. */
   async #rewriteLog(): Promise<void> {
+    this.#eventCount = 0;
     while (this.#restarting !== undefined) await this.#restarting;
     this.#restarting = Promise.allSettled(this.#recording).then(() =>
       this.ports.log.restart(this.state.events()),
