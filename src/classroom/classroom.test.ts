@@ -83,6 +83,17 @@ test('a removed learner is disconnected, and the token is invalid', async () => 
   expect(ada.last('refused')?.reason).toBe('unknown-token');
 });
 
+test('a purge erases all learners, also for the next server', async () => {
+  const log = new MemoryLog();
+  const room = await TestRoom.open(log);
+  const instructor = await room.teach();
+  const learners = [await room.join('Ada'), await room.join('Bo')];
+  await instructor.say({ type: 'purge' });
+  for (const learner of learners) expect(learner.last('removed')).toBeDefined();
+  const successor = await (await TestRoom.open(log)).teach();
+  expect(successor.last('teaching')?.learners).toEqual([]);
+});
+
 test('the event log forgets a learner who leaves, and keeps the others', async () => {
   const log = new MemoryLog();
   const room = await TestRoom.open(log);

@@ -108,6 +108,7 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('settings'), settings: settingsSchema }),
   z.strictObject({ type: z.literal('lock'), isLocked: z.boolean() }),
   z.strictObject({ type: z.literal('rotate') }),
+  z.strictObject({ type: z.literal('purge') }),
   z.strictObject({ type: z.literal('cluster'), isOpen: z.boolean() }),
   /** Kills a broker of the class's cluster, or starts it again. */
   z.strictObject({ type: z.literal('broker'), id: z.int().min(1).max(3), isRunning: z.boolean() }),

@@ -129,6 +129,8 @@ async function control(
     case 'rotate':
       await room.rotateCode();
       return room.tellRoom();
+    case 'purge':
+      return await purge(room);
     case 'cluster':
       return await setCluster(room, message.isOpen);
     case 'broker':
@@ -138,6 +140,13 @@ async function control(
       return room.tellRoom();
     default:
   }
+}
+
+/** Erases all learners. Changes the code first, so that no learner joins meanwhile. */
+async function purge(room: Room): Promise<void> {
+  await room.rotateCode();
+  for (const { id } of [...room.state.learners.all]) await dismiss(room, id);
+  room.tellRoom();
 }
 
 /** The driver hands over. Anybody else can take over only when the driver is gone. */

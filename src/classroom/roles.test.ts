@@ -43,6 +43,7 @@ const fromInstructors: readonly Sample<(typeof instructorTypes)[number]>[] = [
   { type: 'settings', settings },
   { type: 'lock', isLocked: true },
   { type: 'rotate' },
+  { type: 'purge' },
   { type: 'cluster', isOpen: true },
   { type: 'broker', id: 1, isRunning: false },
 ];

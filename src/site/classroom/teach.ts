@@ -182,6 +182,9 @@ part('cluster').addEventListener('click', () => {
   page.send({ type: 'cluster', isOpen: !page.room.hasCluster });
 });
 part('rotate').addEventListener('click', () => page.send({ type: 'rotate' }));
+part('purge').addEventListener('click', () => {
+  if (confirm(texts.purgeSure)) page.send({ type: 'purge' });
+});
 
 function connectToggle(name: string, onToggle: (isOn: boolean) => void): void {
   const toggle = part(name);

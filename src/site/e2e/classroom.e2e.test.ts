@@ -249,7 +249,7 @@ test('a poll, a timer and a hint reach learners, and the projector shows them wi
   expect(await projector.getByText('Dee').count()).toBe(0);
 }, 60_000);
 
-test('with approval, learners wait until the instructor lets them in', async () => {
+test('with approval, learners wait until the instructor lets them in, and one button erases all of them', async () => {
   const instructor = await teach();
   await instructor.getByText('Who may join').click();
   await instructor.getByLabel('I let each learner in').check();
@@ -262,6 +262,10 @@ test('with approval, learners wait until the instructor lets them in', async () 
   await eli.getByText('Please wait, Eli.').waitFor();
   await instructor.getByRole('button', { name: 'Let in', exact: true }).click();
   await eli.getByText('In class as Eli').waitFor();
+
+  await instructor.getByRole('button', { name: 'Erase all learners' }).click();
+  await eli.getByText('In class as Eli').waitFor({ state: 'hidden' });
+  await instructor.locator('[data-learner]').first().waitFor({ state: 'detached' });
 }, 60_000);
 
 test('pages of a class run no inline script and forbid frames, in every browser', async () => {

@@ -16,6 +16,9 @@ export const teachEn = {
   wrongLink: 'This link does not open the class. Take the one from the terminal of the server.',
   count: '{count} in class, {stuck} stuck',
   joinAt: 'Learners open {address} and type',
+  purge: 'Erase all learners',
+  purgeSure:
+    'Erase all learners with their results and topics? The class gets a new code. You cannot undo this.',
   newCode: 'New code',
   lock: 'Lock the class',
   unlock: 'Unlock the class',

@@ -17,6 +17,8 @@ export const teachZh: TeachTexts = {
   wrongLink: '这个链接打不开课堂。请使用服务器终端里显示的链接。',
   count: '{count} 人在课堂中，{stuck} 人遇到困难',
   joinAt: '学员打开 {address}，输入',
+  purge: '清除所有学员',
+  purgeSure: '要清除所有学员及其成绩和主题吗？课堂会换一个加入码。此操作无法撤销。',
   newCode: '换一个加入码',
   lock: '锁定课堂',
   unlock: '解除锁定',
