@@ -59,7 +59,8 @@ async function keepLab(kernel: Kernel, page: Port, labId: string | undefined) {
   const tell = (state: KeepingState) => page.post({ event: 'keeping', state } satisfies HostEvent);
   const store = await IndexedLabStore.open();
   if (store === undefined) {
-    tell({ kind: 'failed', reason: 'This browser window keeps no data.' });
+    // The page listens for events only after `boot` has returned.
+    setTimeout(() => tell({ kind: 'failed', reason: 'This browser window keeps no data.' }));
     return {};
   }
   const keeper = new LabKeeper(kernel, store, {
