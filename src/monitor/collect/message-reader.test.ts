@@ -108,6 +108,8 @@ test("records of Kafka's internal topics are decoded", async () => {
     { transactionalId: 'payments' },
     expect.objectContaining({ state: 'Empty', partitions: [] }),
   ]);
+  // EFAK lists the new topics after its next round of measurements.
+  await cluster.scheduler.advance(5_000);
   const topics = await efak?.json('GET', '/api/clusters/cluster1/topics');
   expect(topics).toMatchObject({ internal: ['__consumer_offsets', '__transaction_state'] });
   admin.close();
