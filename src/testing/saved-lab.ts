@@ -4,7 +4,7 @@ export interface Evaluating {
 }
 
 /**
- * Resolves when the newest saved lab is younger than the call. Reads the database of
+ * Resolves when this tab's saved lab is younger than the call. Reads the database of
  * `runtime/indexed-lab-store.ts`.
  */
 const saved = `(async () => {
@@ -15,8 +15,10 @@ const saved = `(async () => {
   const calledAtMs = Date.now();
   const database = await settled(indexedDB.open('brokerlab-machines'));
   for (;;) {
-    const labs = await settled(database.transaction('indexes').objectStore('indexes').getAll());
-    if (labs.some(({ savedAtMs }) => calledAtMs < savedAtMs)) break;
+    const indexes = database.transaction('indexes').objectStore('indexes');
+    const slots = Object.entries(sessionStorage).filter(([key]) => key.startsWith('slot:'));
+    const labs = await Promise.all(slots.map(([, id]) => settled(indexes.get(id))));
+    if (labs.some((lab) => calledAtMs < lab?.savedAtMs)) break;
     if (calledAtMs + 60_000 < Date.now()) throw new Error('the lab was not saved for a minute');
     await new Promise((resolve) => setTimeout(resolve, 100));
   }

@@ -56,13 +56,13 @@ test('a reset brings back fresh machines, without the work and the progress', as
   page.once('dialog', (dialog) => void dialog.accept());
   await page.getByRole('button', { name: 'Reset lab' }).click();
   await page.getByText('The lab is back at the start of the lesson.').waitFor();
-  expect(await exec(page, 'ls ~; jps | grep -c Kafka')).toBe('0\n');
+  expect(await exec(page, 'ls ~; jps | grep -c Kafka')).toBe('order.sh\n0\n');
   expect(await step.getAttribute('data-passed')).toBe(null);
   expect(await tabs(page).allInnerTexts()).toEqual(['worker1', 'Setup']);
 
   // The old machines do not come back with the page.
   await page.reload();
   await page.evaluate('lab.start()');
-  expect(await exec(page, 'ls ~; jps | grep -c Kafka')).toBe('0\n');
+  expect(await exec(page, 'ls ~; jps | grep -c Kafka')).toBe('order.sh\n0\n');
   await context.close();
 });
