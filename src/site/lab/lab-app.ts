@@ -275,14 +275,15 @@ class LabApp implements RunningLab {
   }
 
   async #stop(): Promise<void> {
-    this.#running.abort();
-    this.#running = new AbortController();
     this.#keeper?.dispose();
     this.terminals.detach();
     await this.#panels.detach();
     (await this.#editor)?.close();
     await this.#sandbox?.dispose();
     this.#sandbox = undefined;
+    // Comes last, so that it also ends commands that started during the stop.
+    this.#running.abort();
+    this.#running = new AbortController();
   }
 
   async #loadEditor(): Promise<EditorPanel> {
