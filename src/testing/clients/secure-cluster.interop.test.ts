@@ -69,7 +69,7 @@ test.skipIf(certificates === undefined)(
       expect(topics[0]?.partitions[0]?.isr).toHaveLength(3);
       const offset = /latest_offset\{.*topic="orders",partition="0"\} (\d+)/;
       const offsetOf = async () => offset.exec(await metricsOf(efak))?.[1];
-      expect(await eventually(offsetOf, (shown) => shown !== undefined)).toBe('1');
+      expect(await eventually(offsetOf, (shown) => shown === '1')).toBe('1');
     } finally {
       await efak.stop();
       await producer.disconnect();
