@@ -62,11 +62,17 @@ test.for(['localhost', 'plain http'])(
   },
 );
 
-test('two tabs with the same lesson have machines of their own', async () => {
+test('two tabs with the same lesson have machines of their own, also if one is busy', async () => {
   const { page, context } = await site.open(`/en/${lesson}/`);
   await page.evaluate('lab.start()');
   await solve(page, 'broker');
   await untilLabIsSaved(page);
+  await page.evaluate(`{
+    const post = BroadcastChannel.prototype.postMessage;
+    BroadcastChannel.prototype.postMessage = function (data) {
+      setTimeout(() => post.call(this, data), 500);
+    };
+  }`);
   const other = await context.newPage();
   await other.goto(`${site.origin}/en/${lesson}/`);
   await other.evaluate('lab.start()');

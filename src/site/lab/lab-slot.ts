@@ -2,6 +2,8 @@ import { IndexedLabStore } from '../../runtime/indexed-lab-store.ts';
 
 /** How long to wait for other tabs to report the slots that they use, in milliseconds. */
 const answerMs = 80;
+/** How long to wait for a tab that has marked its slot as open. That tab is busy or has crashed. */
+const busyAnswerMs = 3000;
 /**
  * The maximum number of labs that the browser stores for all lessons. Each has up to 192 MiB. The
  * oldest ones are deleted first.
@@ -20,7 +22,7 @@ export async function chooseSlot(lessonId: string, contentHash: string): Promise
   const kept = all.filter(({ id }) => id.startsWith(prefix));
   const own = readOwn(prefix);
   const candidates = [...(own === undefined ? [] : [own]), ...kept.map(({ id }) => id)];
-  const used = await slotsInUse();
+  const used = await slotsInUse(candidates);
   const slot = candidates.find((id) => !used.has(id)) ?? `${prefix}${newName()}`;
   for (const { id } of all.slice(labsMax)) {
     if (!used.has(id) && id !== slot) await store?.remove(id);
@@ -65,22 +67,47 @@ function openChannel(): BroadcastChannel | undefined {
 }
 
 function claim(slot: string): void {
+  if (claimed !== undefined) markOpen(claimed, false);
   claimed = slot;
+  markOpen(slot, true);
+  addEventListener('pagehide', () => markOpen(slot, false));
   if (channel === undefined) return;
   channel.onmessage = ({ data }) => {
     if (data === 'who') channel.postMessage({ slot: claimed });
   };
 }
 
-async function slotsInUse(): Promise<ReadonlySet<string>> {
+async function slotsInUse(candidates: readonly string[]): Promise<ReadonlySet<string>> {
   const used = new Set<string>();
   if (channel === undefined) return used;
   channel.onmessage = ({ data }) => {
     if (typeof data?.slot === 'string') used.add(data.slot);
   };
   channel.postMessage('who');
-  await new Promise((resolve) => setTimeout(resolve, answerMs));
+  const silent = () => candidates.filter((id) => isMarkedOpen(id) && !used.has(id));
+  for (let waitedMs = 0; waitedMs < busyAnswerMs; waitedMs += answerMs) {
+    await new Promise((resolve) => setTimeout(resolve, answerMs));
+    if (silent().length === 0) break;
+  }
+  for (const id of silent()) markOpen(id, false);
   return used;
+}
+
+function markOpen(slot: string, isOpen: boolean): void {
+  try {
+    if (isOpen) localStorage.setItem(`open-slot:${slot}`, '');
+    else localStorage.removeItem(`open-slot:${slot}`);
+  } catch {
+    // Without storage, other tabs wait only for a quick answer.
+  }
+}
+
+function isMarkedOpen(slot: string): boolean {
+  try {
+    return localStorage.getItem(`open-slot:${slot}`) !== null;
+  } catch {
+    return false;
+  }
 }
 
 /** Replaces `crypto.randomUUID`, which does not exist on plain http. */
