@@ -11,7 +11,7 @@ steps:
     solution:
       - run: sed -i 's/^controller.quorum.voters=.*/controller.quorum.bootstrap.servers=worker1:9093,worker2:9093,worker3:9093/; s|^listeners=.*|listeners=PLAINTEXT://:9092,CONTROLLER://worker1:9093|' $KAFKA_HOME/config/kraft/server.properties
         machine: worker1
-      - run: kafka-storage.sh format -t Xk3vQ9mTRz6pYw1sLb0aBg --standalone -c $KAFKA_HOME/config/kraft/server.properties
+      - run: kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg --standalone -c $KAFKA_HOME/config/kraft/server.properties
         machine: worker1
       - run: kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties
         machine: worker1
@@ -26,20 +26,20 @@ steps:
     solution:
       - run: sed -i 's/^controller.quorum.voters=.*/controller.quorum.bootstrap.servers=worker1:9093,worker2:9093,worker3:9093/; s|^listeners=.*|listeners=PLAINTEXT://:9092,CONTROLLER://worker2:9093|' $KAFKA_HOME/config/kraft/server.properties
         machine: worker2
-      - run: kafka-storage.sh format -t Xk3vQ9mTRz6pYw1sLb0aBg --no-initial-controllers -c $KAFKA_HOME/config/kraft/server.properties
+      - run: kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg --no-initial-controllers -c $KAFKA_HOME/config/kraft/server.properties
         machine: worker2
       - run: kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties
         machine: worker2
-      - run: sleep 3; until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --command-config $KAFKA_HOME/config/kraft/server.properties add-controller; do sleep 1; done
+      - run: sleep 3; until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --replication | grep -E '^2\s.*(Follower|Leader)' || kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --command-config $KAFKA_HOME/config/kraft/server.properties add-controller; do sleep 1; done
         machine: worker2
         timeoutMs: 90000
       - run: sed -i 's/^controller.quorum.voters=.*/controller.quorum.bootstrap.servers=worker1:9093,worker2:9093,worker3:9093/; s|^listeners=.*|listeners=PLAINTEXT://:9092,CONTROLLER://worker3:9093|' $KAFKA_HOME/config/kraft/server.properties
         machine: worker3
-      - run: kafka-storage.sh format -t Xk3vQ9mTRz6pYw1sLb0aBg --no-initial-controllers -c $KAFKA_HOME/config/kraft/server.properties
+      - run: kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg --no-initial-controllers -c $KAFKA_HOME/config/kraft/server.properties
         machine: worker3
       - run: kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties
         machine: worker3
-      - run: sleep 3; until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --command-config $KAFKA_HOME/config/kraft/server.properties add-controller; do sleep 1; done
+      - run: sleep 3; until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --replication | grep -E '^3\s.*(Follower|Leader)' || kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --command-config $KAFKA_HOME/config/kraft/server.properties add-controller; do sleep 1; done
         machine: worker3
         timeoutMs: 90000
   replace:
@@ -53,17 +53,17 @@ steps:
         exec: '[ ~/replication.txt -nt /data/kafka/meta.properties ] || { echo ''replication.txt: not written in this cluster''; exit 1; }; kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --replication | grep -c "$(awk ''$1 == 3 {print $2}'' ~/replication.txt)"'
         expect: {sum: ^(\d+), atMost: 0}
     solution:
-      - kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --replication | tee ~/replication.txt
+      - '[ ~/replication.txt -nt /data/kafka/meta.properties ] || kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --replication | tee ~/replication.txt'
       - lab kill worker3
       - run: rm -rf /data/kafka
         machine: worker3
-      - run: until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --status; do sleep 1; done; kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 remove-controller --controller-id 3 --controller-directory-id $(awk '/DirectoryId/ {next} $1 == 3 {print $2}' ~/replication.txt)
+      - run: until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --status; do sleep 1; done; for old in $(kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --replication | awk '$1 == 3 && /Follower|Leader/ {print $2}'); do kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 remove-controller --controller-id 3 --controller-directory-id $old; done
         timeoutMs: 90000
-      - run: kafka-storage.sh format -t Xk3vQ9mTRz6pYw1sLb0aBg --no-initial-controllers -c $KAFKA_HOME/config/kraft/server.properties
+      - run: kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg --no-initial-controllers -c $KAFKA_HOME/config/kraft/server.properties
         machine: worker3
       - run: kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties
         machine: worker3
-      - run: sleep 3; until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --command-config $KAFKA_HOME/config/kraft/server.properties add-controller; do sleep 1; done
+      - run: sleep 3; until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --replication | grep -E '^3\s.*(Follower|Leader)' || kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --command-config $KAFKA_HOME/config/kraft/server.properties add-controller; do sleep 1; done
         machine: worker3
         timeoutMs: 90000
   task:
