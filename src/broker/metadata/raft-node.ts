@@ -4,6 +4,7 @@ import type {
   DescribeQuorumResponse,
   Node,
 } from '../../protocol/schemas/55-describe-quorum.ts';
+import { DiskRaftLog } from '../../raft/disk-raft-log.ts';
 import { QuorumStateFile } from '../../raft/quorum-state-file.ts';
 import { RaftClient } from '../../raft/raft-client.ts';
 import { RaftApis } from '../../raft/raft-wire-server.ts';
@@ -13,7 +14,6 @@ import { readMetaProperties } from '../../storage/meta-properties.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { BrokerPorts } from '../network/broker-ports.ts';
 import { peerSecurityOf } from '../security/peer-security.ts';
-import { MetadataLog } from './metadata-log.ts';
 import { NodeRaftTransport } from './raft-transport.ts';
 import { VoterAddresses } from './voter-addresses.ts';
 
@@ -55,7 +55,7 @@ export async function openRaftNode(
 ): Promise<RaftNode> {
   const { files, clock, scheduler, random, logger, codecs } = ports;
   const onStorageError = (_folder: string, error: unknown) => onFault(error);
-  const log = await MetadataLog.open(
+  const log = await DiskRaftLog.open(
     { files, clock, logger, codecs, onStorageError },
     config.metadataLogDir,
     logConfigOf(config),

@@ -1,11 +1,11 @@
 import type { Logger } from '../../../base/logger.ts';
 import type { Random } from '../../../base/random.ts';
-import { MetadataLog } from '../../../broker/metadata/metadata-log.ts';
 import { SeededRandom } from '../../../host/virtual/seeded-random.ts';
 import type { VirtualClock } from '../../../host/virtual/virtual-clock.ts';
 import { VirtualProcess } from '../../../host/virtual/virtual-process.ts';
 import type { VirtualScheduler } from '../../../host/virtual/virtual-scheduler.ts';
 import { noCodecs } from '../../../protocol/records/compression.ts';
+import { DiskRaftLog } from '../../../raft/disk-raft-log.ts';
 import { correctRules } from '../../../raft/quorum-rules.ts';
 import { type ElectionStore, QuorumStateFile } from '../../../raft/quorum-state-file.ts';
 import type { QuorumEffect, QuorumRules } from '../../../raft/quorum-types.ts';
@@ -27,7 +27,7 @@ import type { ObservedReplica } from './raft-theorems.ts';
 export interface RaftLife extends ObservedReplica {
   readonly process: VirtualProcess;
   readonly raft: RaftClient;
-  readonly disk: MetadataLog;
+  readonly disk: DiskRaftLog;
 }
 
 /** Gets notified about events on the machines. */
@@ -178,7 +178,7 @@ export class RaftMachine {
     };
     const { files, clock, scheduler } = process;
     const context = { files, clock, logger: silent, codecs: noCodecs };
-    const disk = await MetadataLog.open(
+    const disk = await DiskRaftLog.open(
       { ...context, onStorageError: (_folder, error) => fault(error) },
       logDir,
       { segmentBytes: SEGMENT_BYTES, retentionBytes: 0 },

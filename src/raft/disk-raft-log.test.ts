@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { FileError } from '../../base/file-system.ts';
-import { silentLogger } from '../../base/logger.ts';
-import { MemoryFileSystem } from '../../host/virtual/memory-file-system.ts';
-import { VirtualClock } from '../../host/virtual/virtual-clock.ts';
-import { noCodecs } from '../../protocol/records/compression.ts';
-import { batchesOf } from '../../protocol/records/record-batch.ts';
-import { encodeDataBatch, encodeSnapshot } from '../../raft/raft-batches.ts';
-import type { LogConfig } from '../../storage/log/log-config.ts';
-import { MetadataLog } from './metadata-log.ts';
+import { FileError } from '../base/file-system.ts';
+import { silentLogger } from '../base/logger.ts';
+import { MemoryFileSystem } from '../host/virtual/memory-file-system.ts';
+import { VirtualClock } from '../host/virtual/virtual-clock.ts';
+import { noCodecs } from '../protocol/records/compression.ts';
+import { batchesOf } from '../protocol/records/record-batch.ts';
+import type { LogConfig } from '../storage/log/log-config.ts';
+import { DiskRaftLog } from './disk-raft-log.ts';
+import { encodeDataBatch, encodeSnapshot } from './raft-batches.ts';
 
 const folder = '/logs/__cluster_metadata-0';
 const value = new TextEncoder().encode('value');
@@ -16,13 +16,13 @@ class Disk {
   readonly clock = new VirtualClock();
   readonly files = new MemoryFileSystem({ clock: this.clock });
 
-  open(config: Partial<LogConfig> = {}): Promise<MetadataLog> {
+  open(config: Partial<LogConfig> = {}): Promise<DiskRaftLog> {
     const { files, clock } = this;
     const onStorageError = (_folder: string, error: unknown) => {
       throw error;
     };
     const ctx = { files, clock, logger: silentLogger, codecs: noCodecs, onStorageError };
-    return MetadataLog.open(ctx, '/logs', config);
+    return DiskRaftLog.open(ctx, '/logs', config);
   }
 
   async names(): Promise<readonly string[]> {
@@ -39,7 +39,7 @@ class Disk {
 }
 
 /** Appends a batch of `count` records. */
-function append(log: MetadataLog, epoch: number, count: number): void {
+function append(log: DiskRaftLog, epoch: number, count: number): void {
   const position = { baseOffset: log.logEndOffset, epoch, timestampMs: 0 };
   log.append(
     encodeDataBatch(
@@ -49,7 +49,7 @@ function append(log: MetadataLog, epoch: number, count: number): void {
   );
 }
 
-async function offsetsOf(log: MetadataLog): Promise<readonly string[]> {
+async function offsetsOf(log: DiskRaftLog): Promise<readonly string[]> {
   const bytes = await log.read(log.logStartOffset, log.logEndOffset, 1_000_000);
   return [...batchesOf(bytes)].map(
     (batch) => `${batch.baseOffset}-${batch.lastOffset}@${batch.partitionLeaderEpoch}`,

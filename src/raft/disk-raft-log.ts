@@ -1,16 +1,16 @@
-import { assert } from '../../base/assert.ts';
+import { assert } from '../base/assert.ts';
 import {
   FileError,
   type FileSystem,
   type RandomAccessFile,
   readFile,
   writeFileAtomically,
-} from '../../base/file-system.ts';
-import type { OffsetAndEpoch, RaftLog, SnapshotPart } from '../../raft/raft-log.ts';
-import { type LogConfig, logConfigDefaults } from '../../storage/log/log-config.ts';
-import { PartitionLog } from '../../storage/log/partition-log.ts';
-import type { LogContext } from '../../storage/log/partition-log-types.ts';
-import { clusterMetadataTopic } from './internal-topics.ts';
+} from '../base/file-system.ts';
+import { type LogConfig, logConfigDefaults } from '../storage/log/log-config.ts';
+import { PartitionLog } from '../storage/log/partition-log.ts';
+import type { LogContext } from '../storage/log/partition-log-types.ts';
+import type { OffsetAndEpoch, RaftLog, SnapshotPart } from './raft-log.ts';
+import { metadataTopic } from './raft-wire-topic.ts';
 import { lastContainedTimestampOf } from './snapshot-timestamp.ts';
 
 const snapshotPattern = /^(\d{20})-(\d{10})\.checkpoint$/;
@@ -18,11 +18,8 @@ const snapshotPattern = /^(\d{20})-(\d{10})\.checkpoint$/;
 /** How many bytes of a snapshot are read for its header. More than the header and all voters need. */
 const headerBytesMax = 65_536;
 
-/**
- * The metadata log on disk: the partition log of `__cluster_metadata-0` with its snapshots (Kafka's
- * `KafkaMetadataLog`).
- */
-export class MetadataLog implements RaftLog {
+/** The replicated log on disk: a partition log with its snapshots (Kafka's `KafkaMetadataLog`). */
+export class DiskRaftLog implements RaftLog {
   readonly folder: string;
   readonly #ctx: LogContext;
   readonly #files: FileSystem;
@@ -42,25 +39,26 @@ export class MetadataLog implements RaftLog {
   }
 
   /**
-   * Opens or creates `__cluster_metadata-0` in a log directory. `retentionBytes` limits log and snapshots together.
+   * Opens or creates the folder `<name>-0` in a log directory. `retentionBytes` limits log and snapshots together.
    * `retentionMs` limits the age of a snapshot's last record. Rejects with FileError.
    */
   static async open(
     ctx: LogContext,
     logDir: string,
     config: Partial<LogConfig>,
-  ): Promise<MetadataLog> {
-    const folder = `${logDir}/${clusterMetadataTopic}-0`;
+    name: string = metadataTopic,
+  ): Promise<DiskRaftLog> {
+    const folder = `${logDir}/${name}-0`;
     await ctx.files.makeDirectory(folder);
     await ctx.files.flushDirectory(logDir);
     const snapshots = await findSnapshots(ctx.files, folder);
     const log = await PartitionLog.open(ctx, {
-      topic: clusterMetadataTopic,
+      topic: name,
       partition: 0,
       folder,
       config: { ...logConfigDefaults, ...config },
     });
-    const opened = new MetadataLog(ctx, log, snapshots);
+    const opened = new DiskRaftLog(ctx, log, snapshots);
     await opened.#beginAtSnapshot();
     // After a crash, there may be snapshots whose records are already deleted.
     opened.#forgetSnapshotsBefore(opened.logStartOffset);

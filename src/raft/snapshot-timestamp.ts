@@ -1,9 +1,9 @@
-import { decodeMessage } from '../../protocol/codec.ts';
-import { DecodeError } from '../../protocol/errors.ts';
-import { controlRecordTypeOf } from '../../protocol/records/control-records.ts';
-import { batchesOf } from '../../protocol/records/record-batch.ts';
-import { CorruptRecordError } from '../../protocol/records/record-errors.ts';
-import { snapshotHeaderRecord } from '../../protocol/schemas/records/snapshot-header-record.ts';
+import { decodeMessage } from '../protocol/codec.ts';
+import { DecodeError } from '../protocol/errors.ts';
+import { controlRecordTypeOf } from '../protocol/records/control-records.ts';
+import { batchesOf } from '../protocol/records/record-batch.ts';
+import { CorruptRecordError } from '../protocol/records/record-errors.ts';
+import { snapshotHeaderRecord } from '../protocol/schemas/records/snapshot-header-record.ts';
 
 /**
  * Returns the timestamp of the last record in a snapshot, in milliseconds since the epoch. It is in the snapshot's
