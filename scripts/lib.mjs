@@ -117,7 +117,7 @@ function fingerprintOf(inputs) {
     if (status === undefined) return;
     if (!status.isDirectory()) return hash.update(path).update(readFileSync(join(root, path)));
     for (const name of readdirSync(join(root, path)).sort()) {
-      if (name !== 'node_modules' && name !== 'libs') visit(join(path, name));
+      if (!['node_modules', 'libs', 'logs'].includes(name)) visit(join(path, name));
     }
   };
   for (const input of inputs) visit(input);
