@@ -6,6 +6,7 @@ const rows = [
   ['guest', 'runtime'],
   ['cli', 'classroom'],
   ['broker', 'monitor', 'streams'],
+  ['zookeeper'],
   ['client', 'storage', 'coordinator', 'controller', 'raft', 'shell'],
   ['protocol', 'http', 'course'],
   ['host/virtual', 'host/nodejs', 'host/browser'],
@@ -23,6 +24,7 @@ const rooms = {
   broker: [['handlers'], ['replication'], ['metadata'], ['network', 'config']],
   client: [['producer', 'consumer'], ['admin'], ['connection']],
   streams: [['test-driver', 'observer'], ['tasks'], ['dsl'], ['topology'], ['state'], ['records']],
+  zookeeper: [['server', 'client'], ['ensemble'], ['tree'], ['wire']],
 };
 /** Only these zones choose a host. All others get the ports as parameters. */
 const hostUsers = new Set(['bin', 'site', 'guest', 'runtime']);

@@ -36,6 +36,8 @@ export const mainClasses: Readonly<Record<string, string>> = {
   'kafka-streams-application-reset.sh': 'org.apache.kafka.tools.StreamsResetter',
   'kafka-transactions.sh': 'org.apache.kafka.tools.TransactionsCommand',
   'kafka-acls.sh': 'kafka.admin.AclCommand',
+  'zookeeper-server-start.sh': 'org.apache.zookeeper.server.quorum.QuorumPeerMain',
+  'zookeeper-shell.sh': 'org.apache.zookeeper.ZooKeeperMainWithTlsSupportForKafka',
   // EFAK runs inside Tomcat.
   'ke-server.sh': 'org.apache.catalina.startup.Bootstrap',
   jps: 'jdk.jcmd/sun.tools.jps.Jps',
@@ -54,7 +56,7 @@ function toJavaProcess({ pid, command }: ProcessInfo): JavaProcess[] {
   if (!isScript || fullName === undefined) return [];
   const args = command.slice(at + 1);
   // With `-daemon`, the script only starts another process in the background.
-  if (fullName === 'kafka.Kafka' && args[0] === '-daemon') return [];
+  if (args[0] === '-daemon') return [];
   const shortName = fullName.slice(fullName.lastIndexOf('.') + 1);
   return [{ pid, shortName, fullName, args }];
 }

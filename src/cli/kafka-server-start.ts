@@ -1,8 +1,9 @@
 import type { ExitCode, Program, ProgramContext, Signal } from '../base/program.ts';
 import { ControllerStartupError, StartupError } from '../broker/network/startup-error.ts';
 import { type RunningNode, startNode } from '../broker/start-node.ts';
+import { startDaemon } from './daemon.ts';
 import { JoptError, type JoptOption, parseJopt } from './parsers/jopt-parser.ts';
-import { kafkaHomeOf, logDirOf, ServerLog } from './server-log.ts';
+import { logDirOf, ServerLog } from './server-log.ts';
 import {
   codecsFor,
   kafkaVersion,
@@ -37,11 +38,14 @@ export const kafkaServerStart: Program = {
 
 async function run(ctx: ProgramContext, output: ToolOutput): Promise<ExitCode> {
   const [first, ...rest] = ctx.args;
-  if (first === undefined) {
+  if (first === undefined || (first === '-daemon' && rest.length === 0)) {
     output.out(usage);
     return 1;
   }
-  if (first === '-daemon') return await startDaemon(ctx, output, rest);
+  if (first === '-daemon') {
+    await startDaemon(ctx, [name, ...rest], 'kafkaServer.out');
+    return 0;
+  }
   if (first === '--version') {
     output.out(kafkaVersion);
     return 0;
@@ -58,26 +62,6 @@ async function run(ctx: ProgramContext, output: ToolOutput): Promise<ExitCode> {
   } finally {
     await log.close();
   }
-}
-
-async function startDaemon(
-  ctx: ProgramContext,
-  output: ToolOutput,
-  args: readonly string[],
-): Promise<ExitCode> {
-  if (args.length === 0) {
-    output.out(usage);
-    return 1;
-  }
-  const logDir = logDirOf(ctx);
-  await ctx.files.makeDirectory(logDir);
-  await ctx.processes.spawnDetached({
-    command: [`${kafkaHomeOf(ctx)}/bin/${name}`, ...args],
-    env: ctx.env,
-    cwd: ctx.cwd,
-    outputPath: `${logDir}/kafkaServer.out`,
-  });
-  return 0;
 }
 
 /** Parses `--override key=value`. Returns an error message if the arguments are not valid. */

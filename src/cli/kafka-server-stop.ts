@@ -1,10 +1,5 @@
-import {
-  type ExitCode,
-  ProcessError,
-  type Program,
-  type ProgramContext,
-  type Signal,
-} from '../base/program.ts';
+import type { ExitCode, Program, ProgramContext } from '../base/program.ts';
+import { stopDaemon } from './daemon.ts';
 import { type JavaProcess, javaProcesses } from './java-processes.ts';
 import { JavaError, readPropertiesFile, runTool, type ToolOutput } from './tool.ts';
 
@@ -31,7 +26,8 @@ async function run(ctx: ProgramContext, output: ToolOutput): Promise<ExitCode> {
   }
   // As in Kafka's script: if no server matches the options, nothing is printed and the exit code is
   // 0.
-  for (const { pid } of await choose(ctx, servers, { nodeId, role })) await kill(ctx, output, pid);
+  for (const { pid } of await choose(ctx, servers, { nodeId, role }))
+    await stopDaemon(ctx, output, pid);
   return 0;
 }
 
@@ -68,15 +64,5 @@ async function configOf(ctx: ProgramContext, server: JavaProcess): Promise<Recor
   } catch (error) {
     if (!(error instanceof JavaError)) throw error;
     return {};
-  }
-}
-
-async function kill(ctx: ProgramContext, output: ToolOutput, pid: number): Promise<void> {
-  const signal = `SIG${ctx.env['SIGNAL'] ?? 'TERM'}` as Signal;
-  try {
-    await ctx.processes.kill(pid, signal);
-  } catch (error) {
-    if (!(error instanceof ProcessError)) throw error;
-    output.err(`kill: ${error.message}`);
   }
 }

@@ -40,4 +40,9 @@ export const programs: Readonly<Record<string, () => Promise<Program>>> = {
     (await import('./kafka-streams-application-reset.ts')).kafkaStreamsApplicationReset,
   'kafka-topics.sh': async () => (await import('./kafka-topics.ts')).kafkaTopics,
   'kafka-transactions.sh': async () => (await import('./kafka-transactions.ts')).kafkaTransactions,
+  'zookeeper-server-start.sh': async () =>
+    (await import('./zookeeper-server-start.ts')).zookeeperServerStart,
+  'zookeeper-server-stop.sh': async () =>
+    (await import('./zookeeper-server-stop.ts')).zookeeperServerStop,
+  'zookeeper-shell.sh': async () => (await import('./zookeeper-shell.ts')).zookeeperShell,
 };

@@ -14,7 +14,8 @@ export class ServerLog implements Logger {
   readonly #output: ToolOutput;
   readonly #file: RandomAccessFile | undefined;
 
-  private constructor(ctx: ProgramContext, output: ToolOutput, file: RandomAccessFile | undefined) {
+  /** Without a file, it writes to standard output only. */
+  constructor(ctx: ProgramContext, output: ToolOutput, file: RandomAccessFile | undefined) {
     this.#ctx = ctx;
     this.#output = output;
     this.#file = file;

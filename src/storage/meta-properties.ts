@@ -1,4 +1,5 @@
 import { type FileSystem, readTextFile, writeFileAtomically } from '../base/file-system.ts';
+import { javaDate } from '../base/log-time.ts';
 import { CorruptFileError } from './storage-errors.ts';
 
 export const metaPropertiesName = 'meta.properties';
@@ -67,10 +68,4 @@ function parseProperties(text: string): Map<string, string> {
     properties.set(match[1] ?? '', (match[2] ?? '').replace(/\\(.)/g, '$1').trim());
   }
   return properties;
-}
-
-/** Formats a date like `java.util.Date.toString` in UTC: `Sun Nov 22 10:10:09 UTC 2026`. */
-function javaDate(nowMs: number): string {
-  const [day, date, month, year, time] = new Date(nowMs).toUTCString().replace(',', '').split(' ');
-  return `${day} ${month} ${date} ${time} UTC ${year}`;
 }
