@@ -11,9 +11,10 @@ import type { RequestMetrics } from './metrics/request-metrics.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
 import { type NodeListeners, openListeners } from './network/node-listeners.ts';
 import { RequestRouter } from './network/request-router.ts';
+import type { Route } from './network/route.ts';
 import { ClientQuotas } from './quotas/client-quotas.ts';
 import { throttledRoutes } from './quotas/throttled-routes.ts';
-import { brokerRoutes, consumerGroupRoutes } from './routes.ts';
+import { brokerRoutes, consumerGroupRoutes, kraftOnlyRoutes } from './routes.ts';
 import { guardedRoutes } from './security/request-guards.ts';
 
 export interface BrokerServerOptions {
@@ -24,6 +25,8 @@ export interface BrokerServerOptions {
   readonly controller: Controller;
   /** Requests to the leader of the metadata quorum, on this node or another one. */
   readonly quorum: QuorumRequests;
+  /** The APIs of this node's controller in ZooKeeper mode. They have their own guards and no quotas. */
+  readonly hostedRoutes: readonly Route[];
   readonly metrics: RequestMetrics;
   onLogDirFailure(logDir: string): void;
 }
@@ -99,12 +102,7 @@ export class BrokerServer {
     this.#services = services;
     this.#logGroups('Starting up.');
     this.#logGroups('Startup complete.');
-    const routes = this.#config.hasConsumerProtocol
-      ? [...brokerRoutes, ...consumerGroupRoutes]
-      : brokerRoutes;
-    const guarded = guardedRoutes(routes, 'broker', services.authorizer);
-    const quotas = new ClientQuotas(services.clock, this.#config, () => controller.image);
-    const router = new RequestRouter(throttledRoutes(guarded, quotas), services);
+    const router = new RequestRouter(this.#routesOf(services), services);
     this.#router = router;
     this.#listeners = await openListeners(this.#ports, this.#config, {
       listenerType: 'BROKER',
@@ -164,6 +162,17 @@ export class BrokerServer {
     this.#services?.coordinators.dispose();
     this.#services?.verifier.dispose();
     this.#services?.replicas.dispose();
+  }
+
+  #routesOf({ authorizer, clock, controller }: BrokerServices): readonly Route<BrokerServices>[] {
+    const config = this.#config;
+    const all = [...brokerRoutes, ...(config.hasConsumerProtocol ? consumerGroupRoutes : [])];
+    const own = all.filter((route) => !(config.usesZooKeeper && kraftOnlyRoutes.includes(route)));
+    const quotas = new ClientQuotas(clock, config, () => controller.image);
+    return [
+      ...throttledRoutes(guardedRoutes(own, 'broker', authorizer), quotas),
+      ...this.#options.hostedRoutes,
+    ];
   }
 
   #logGroups(message: string): void {

@@ -5,13 +5,14 @@ import type { KafkaConfig } from './config/kafka-config.ts';
 import type { ControllerServices } from './controller-services.ts';
 import { ControllerRegistration } from './metadata/controller-registration.ts';
 import type { QuorumNode } from './metadata/quorum-node.ts';
-import { localQuorumRequests } from './metadata/quorum-requests.ts';
+import { localQuorumRequests, noQuorumRequests } from './metadata/quorum-requests.ts';
 import { controllerRegistrationOf } from './metadata/registration.ts';
 import type { RequestMetrics } from './metrics/request-metrics.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
 import { type NodeListeners, openListeners } from './network/node-listeners.ts';
 import { RequestRouter } from './network/request-router.ts';
-import { controllerRoutes } from './routes.ts';
+import type { Route } from './network/route.ts';
+import { brokerToControllerRoutes, controllerRoutes } from './routes.ts';
 import { configuredAuthorizer } from './security/configured-authorizer.ts';
 import { guardedRoutes } from './security/request-guards.ts';
 
@@ -26,6 +27,8 @@ export interface ControllerServerOptions {
 /** The controller's part of a node: its listeners, and its registration with the active controller. */
 export class ControllerServer {
   readonly router: RequestRouter<ControllerServices>;
+  /** The controller's APIs for the listener of a broker in ZooKeeper mode, which has no controller listener. */
+  readonly hostedRoutes: readonly Route[];
   readonly #ports: BrokerPorts;
   readonly #config: KafkaConfig;
   readonly #options: ControllerServerOptions;
@@ -39,6 +42,14 @@ export class ControllerServer {
     const services = this.#services();
     const routes = guardedRoutes(controllerRoutes, 'controller', services.authorizer);
     this.router = new RequestRouter(routes, services);
+    this.hostedRoutes = guardedRoutes(
+      brokerToControllerRoutes,
+      'controller',
+      services.authorizer,
+    ).map((route) => ({
+      ...route,
+      handle: (context, request) => route.handle({ ...context, node: services }, request),
+    }));
   }
 
   get connectionCount(): number {
@@ -90,8 +101,10 @@ export class ControllerServer {
         logger: this.#ports.logger,
         image: () => quorum.metadata.image,
       }),
-      quorum: localQuorumRequests(quorum.raft),
-      raft: quorum.raft,
+      quorum: this.#config.usesZooKeeper ? noQuorumRequests : localQuorumRequests(quorum.raft),
+      get raft() {
+        return quorum.raft;
+      },
       apisOf: () => this.router.apis,
       caughtUp: () => Promise.resolve(),
       forwarded: (frame, client) => this.router.forwarded(frame, client),

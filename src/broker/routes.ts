@@ -140,20 +140,35 @@ export const consumerGroupRoutes: readonly Route<BrokerServices>[] = [
   consumerGroupDescribeRoute,
 ];
 
+/** The requests of brokers to the controller. In ZooKeeper mode they come in on the broker's own listener. */
+export const brokerToControllerRoutes: readonly Route<ControllerServices>[] = [
+  envelopeRoute,
+  alterPartitionRoute,
+  brokerRegistrationRoute,
+  brokerHeartbeatRoute,
+  allocateProducerIdsRoute,
+];
+
+/** The APIs that a broker in ZooKeeper mode does not have. */
+export const kraftOnlyRoutes: readonly Route<BrokerServices>[] = [
+  describeQuorumRoute,
+  unregisterBrokerRoute,
+  updateFeaturesRoute,
+  addRaftVoterRoute,
+  removeRaftVoterRoute,
+  listClientMetricsResourcesRoute,
+];
+
 /** The APIs of a controller. Administrators may use them too (KIP-919). */
 export const controllerRoutes: readonly Route<ControllerServices>[] = [
   ...nodeRoutes,
-  envelopeRoute,
+  ...brokerToControllerRoutes,
   fetchMetadataRoute,
   voteRoute,
   beginQuorumEpochRoute,
   endQuorumEpochRoute,
   fetchSnapshotRoute,
   updateRaftVoterRoute,
-  alterPartitionRoute,
-  brokerRegistrationRoute,
-  brokerHeartbeatRoute,
-  allocateProducerIdsRoute,
   controllerRegistrationRoute,
   assignReplicasToDirsRoute,
 ];

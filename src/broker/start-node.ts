@@ -4,11 +4,10 @@ import { sleep } from '../base/scheduler.ts';
 import { withStoreContents } from '../client/connection/tls-settings.ts';
 import type { HttpServer } from '../http/http-server.ts';
 import { compressionTypes } from '../protocol/records/compression.ts';
-import { LogDirLock } from '../storage/log-dir-lock.ts';
 import { BrokerServer } from './broker-server.ts';
 import type { BrokerServices } from './broker-services.ts';
+import { claimLogDirs, type NodeIdentity } from './claim-log-dirs.ts';
 import { KafkaConfig } from './config/kafka-config.ts';
-import { type CheckedLogDirs, checkLogDirs } from './config/log-dirs-check.ts';
 import { unusedConfigWarnings } from './config/unused-configs.ts';
 import { ControllerServer } from './controller-server.ts';
 import { type ControllerRequests, openControllerRequests } from './metadata/controller-requests.ts';
@@ -19,6 +18,7 @@ import { RequestMetrics } from './metrics/request-metrics.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
 import type { Interceptor } from './network/request-router.ts';
 import { ControllerStartupError, StartupError } from './network/startup-error.ts';
+import { ZkQuorumNode } from './zookeeper/zk-quorum-node.ts';
 
 /** A running node: a broker, a controller, or both. */
 export interface RunningNode {
@@ -64,13 +64,11 @@ export async function startNode(
 ): Promise<RunningNode> {
   const own = Object.fromEntries(toMap(properties));
   const config = KafkaConfig.of(await withStoreContents(ports.files, own));
-  const directories = [...new Set([...config.logDirs, config.metadataLogDir])];
-  const logDirs = await checkLogDirs(ports.files, directories, config.nodeId);
   for (const warning of unusedConfigWarnings(config.properties)) {
     ports.logger.log('WARN', 'kafka.server.KafkaConfig', warning);
   }
-  const unlock = await lockLogDirs(ports, directories);
-  const node = new KafkaNode(ports, config, logDirs);
+  const { unlock, ...identity } = await claimLogDirs(ports, config, signal);
+  const node = new KafkaNode(ports, identity);
   node.unlocked = node.ended.then(unlock);
   const stop = () => {
     node.stop().catch((error: unknown) => {
@@ -91,32 +89,6 @@ export async function startNode(
   return node;
 }
 
-/**
- * Locks all log directories, or none if one fails. Returns a function that unlocks them. Rejects with
- * LogDirLockedError and FileError.
- */
-async function lockLogDirs(
-  { files, process, logger }: BrokerPorts,
-  directories: readonly string[],
-): Promise<() => Promise<void>> {
-  const locks: LogDirLock[] = [];
-  const unlock = async () => {
-    for (const lock of locks) {
-      await lock.release().catch((error: unknown) => {
-        logger.log('WARN', source, 'A log directory could not be unlocked', error);
-      });
-    }
-  };
-  if (process === undefined) return unlock;
-  try {
-    for (const logDir of directories) locks.push(await LogDirLock.acquire(files, logDir, process));
-    return unlock;
-  } catch (error) {
-    await unlock();
-    throw error;
-  }
-}
-
 function toMap(properties: Properties): ReadonlyMap<string, string> {
   return properties instanceof Map ? properties : new Map(Object.entries(properties));
 }
@@ -130,6 +102,7 @@ class KafkaNode implements RunningNode {
   unlocked: Promise<void> | undefined;
   readonly #ports: BrokerPorts;
   readonly #config: KafkaConfig;
+  readonly #zk: NodeIdentity['zk'];
   readonly #directoryIds: ReadonlyMap<string, string>;
   readonly #ending = new AbortController();
   #end: (how: 'stopped' | 'failed') => void = () => undefined;
@@ -143,7 +116,8 @@ class KafkaNode implements RunningNode {
   #stopping: Promise<void> | undefined;
   #hasFailed = false;
 
-  constructor(ports: BrokerPorts, config: KafkaConfig, logDirs: CheckedLogDirs) {
+  constructor(ports: BrokerPorts, { config, zk, ...logDirs }: NodeIdentity) {
+    this.#zk = zk;
     this.#ports = ports;
     this.#config = config;
     this.nodeId = config.nodeId;
@@ -222,21 +196,26 @@ class KafkaNode implements RunningNode {
   async #start(): Promise<void> {
     const ports = this.#ports;
     const config = this.#config;
-    const { clusterId } = this;
+    const options = { clusterId: this.clusterId, onFault: this.#fail };
     prepareCodecs(ports);
-    const quorum = await openQuorumNode(ports, config, { clusterId, onFault: this.#fail });
+    const quorum =
+      this.#zk === undefined
+        ? await openQuorumNode(ports, config, options)
+        : new ZkQuorumNode(ports, config, this.#zk, options);
     this.#quorum = quorum;
     const requests = openControllerRequests(ports, config, quorum);
     this.#requests = requests;
     const metricsAddress = metricsAddressOf(config);
     if (metricsAddress !== undefined) await this.#serveMetrics(metricsAddress, quorum);
-    if (config.isController) await this.#startController(quorum, requests);
-    await quorum.start();
-    this.#controllerServer?.register();
+    if (quorum.controller !== undefined) await this.#startController(quorum, requests);
+    await quorum.start(this.#ending.signal);
+    if (config.isController) this.#controllerServer?.register();
     if (config.isBroker) await this.#startBroker(quorum, requests);
     if (this.#ending.signal.aborted) return;
     this.#log('org.apache.kafka.common.utils.AppInfoParser', 'Kafka version: 3.8.0');
-    this.#log(source, `[KafkaRaftServer nodeId=${this.nodeId}] Kafka Server started`);
+    if (config.usesZooKeeper)
+      this.#log('kafka.server.KafkaServer', `[KafkaServer id=${this.nodeId}] started`);
+    else this.#log(source, `[KafkaRaftServer nodeId=${this.nodeId}] Kafka Server started`);
   }
 
   async #serveMetrics(address: SocketAddress, quorum: QuorumNode): Promise<void> {
@@ -251,6 +230,7 @@ class KafkaNode implements RunningNode {
     const metrics = this.#requestMetrics;
     const options = { clusterId, quorum, activeController: requests.controller, metrics };
     this.#controllerServer = new ControllerServer(this.#ports, this.#config, options);
+    if (this.#config.usesZooKeeper) return;
     const listening = this.#controllerServer.listen();
     const logged = listening.catch((error: unknown) => {
       this.#logFatal('kafka.server.ControllerServer', '[ControllerServer', error);
@@ -268,11 +248,13 @@ class KafkaNode implements RunningNode {
       directoryIds: this.#directoryIds,
       controller: requests.controller,
       quorum: requests.quorum,
+      hostedRoutes: (this.#zk && this.#controllerServer?.hostedRoutes) ?? [],
       metrics: this.#requestMetrics,
       onLogDirFailure: (logDir) => this.#fail(new Error(`log dir ${logDir} failed`)),
     });
     this.#brokerServer = broker;
     signal.addEventListener('abort', () => broker.cancelStart());
+    if (signal.aborted) broker.cancelStart();
     await broker.start(untilCaughtUp(quorum, signal)).catch((error: unknown) => {
       this.#logFatal(brokerSource, '[BrokerServer', error);
       const message = `[BrokerServer id=${nodeId}] Fatal error during broker startup. Prepare to shutdown`;
@@ -312,7 +294,7 @@ class KafkaNode implements RunningNode {
     const { clock, scheduler } = this.#ports;
     const deadlineMs = clock.monotonicMs() + othersLeaveMsMax;
     const isNeeded = () =>
-      quorum.raft.quorum.leaderAndEpoch.leaderId !== undefined &&
+      quorum.log.leaderAndEpoch.leaderId !== undefined &&
       [...quorum.metadata.image.brokers.values()].some(
         ({ brokerId, fenced, inControlledShutdown }) =>
           brokerId !== this.nodeId && inControlledShutdown && !fenced,

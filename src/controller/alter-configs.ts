@@ -144,7 +144,9 @@ function decide(
     // Write equal values for brokers too. A file may have changed under the same path, and the broker then reloads it
     // (KAFKA-14136).
     const isNews =
-      (before.get(name) ?? null) !== value || resourceType === configResourceTypes.BROKER;
+      (before.get(name) ?? null) !== value ||
+      ctx.settings.zkBrokerIds !== undefined ||
+      resourceType === configResourceTypes.BROKER;
     if (isNews)
       records.push({ kind: 'ConfigRecord', version: 0, message: { ...resource, name, value } });
   }

@@ -102,7 +102,7 @@ function nextState(
 ): BrokerControlState {
   switch (stateOf(broker)) {
     case 'fenced':
-      return afterFenced(broker, request);
+      return afterFenced(ctx, broker, request);
     case 'unfenced':
       return afterUnfenced(ctx, request);
     default:
@@ -111,10 +111,12 @@ function nextState(
 }
 
 function afterFenced(
+  { settings }: ControllerContext,
   broker: BrokerRegistration,
   { wantFence, wantShutDown, currentMetadataOffset }: BrokerHeartbeatRequest,
 ): BrokerControlState {
   if (wantShutDown) return 'shutdown-now';
+  if (settings.zkBrokerIds?.has(broker.brokerId) === false) return 'fenced';
   // Clients may use the broker only after it has read its own registration.
   const isCaughtUp = broker.brokerEpoch <= currentMetadataOffset;
   return !wantFence && isCaughtUp ? 'unfenced' : 'fenced';

@@ -34,6 +34,8 @@ export interface ControllerSettings {
   readonly isTopicDeletionEnabled: boolean;
   /** `broker.session.timeout.ms`. */
   readonly sessionTimeoutMs: number;
+  /** Set in ZooKeeper mode: the brokers in `/brokers/ids`. Then they are alive, whatever their heartbeats say. */
+  readonly zkBrokerIds?: Pick<ReadonlySet<number>, 'has'>;
 }
 
 /** Result of a decision: records for one batch, and the response to send after their commit. */

@@ -57,7 +57,7 @@ export class ControllerTasks {
   start(): void {
     const { settings, maxIdleIntervalMs, balanceIntervalMs } = this.#options;
     this.#isRunning = true;
-    this.#fenceAfter(settings.sessionTimeoutMs / 4);
+    if (settings.zkBrokerIds === undefined) this.#fenceAfter(settings.sessionTimeoutMs / 4);
     if (0 < maxIdleIntervalMs) this.#every('no-op', maxIdleIntervalMs, writeNoOp);
     this.#every('elect-unclean', UNCLEAN_ELECTION_INTERVAL_MS, (ctx) =>
       electUnclean(ctx, ELECTIONS_MAX),

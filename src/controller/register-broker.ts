@@ -111,6 +111,8 @@ function registrationProblem(
 function mayStillRun(ctx: ControllerContext, existing: BrokerRegistration): boolean {
   const { settings, sessions, nowMs } = ctx;
   if (existing.fenced) return false;
+  // In ZooKeeper mode, the new process already owns the broker's ephemeral znode.
+  if (settings.zkBrokerIds !== undefined) return false;
   if (settings.isCombined && existing.brokerId === settings.nodeId) return false;
   return sessions.hasValidSession(existing.brokerId, settings.sessionTimeoutMs, nowMs);
 }

@@ -1,8 +1,3 @@
-import type {
-  DescribeQuorumRequest,
-  DescribeQuorumResponse,
-} from '../protocol/schemas/55-describe-quorum.ts';
-
 /** Receives committed records and leader changes, in log order, one call after another. */
 export interface RaftListener {
   /** Called with each committed batch, once. Control records are left out. */
@@ -39,7 +34,7 @@ export interface LeaderAndEpoch {
   readonly epoch: number;
 }
 
-/** The quorum as its users see it. `RaftClient` implements it. */
+/** The quorum as its users see it. `RaftClient` implements it, and so does the log of ZooKeeper mode. */
 export interface Quorum {
   readonly nodeId: number;
   readonly leaderAndEpoch: LeaderAndEpoch;
@@ -52,12 +47,8 @@ export interface Quorum {
    * NotLeaderError unless this node leads `epoch`.
    */
   append(epoch: number, values: readonly Uint8Array[]): AppendedBatch;
-  /** Gives up leadership of `epoch`, for example after an error that left the caller's state unusable. */
-  resign(epoch: number): void;
   /** Adds a listener. It receives everything from the start of the log or from the latest snapshot. */
   register(listener: RaftListener): void;
-  /** Handles DescribeQuorum (55). */
-  describe(request: DescribeQuorumRequest): DescribeQuorumResponse;
   /** Stores a snapshot of all records before `endOffset`. They must be committed. */
   createSnapshot(endOffset: number, snapshot: SnapshotContent): Promise<void>;
 }

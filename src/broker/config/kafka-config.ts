@@ -19,6 +19,9 @@ export type ProcessRole = 'broker' | 'controller';
 /** A node's `server.properties`, with the same checks and defaults as in Kafka. */
 export class KafkaConfig {
   readonly properties: ReadonlyMap<string, string>;
+  /** Whether the metadata is in ZooKeeper, because `process.roles` is not set. */
+  readonly usesZooKeeper: boolean;
+  /** -1 if ZooKeeper has to assign it. */
   readonly nodeId: number;
   readonly roles: ReadonlySet<ProcessRole>;
   readonly logDirs: readonly string[];
@@ -47,6 +50,7 @@ export class KafkaConfig {
     for (const name of this.properties.keys()) this.#value(name);
     this.voters = parseQuorumVoters(this.list('controller.quorum.voters'));
     this.bootstrapServers = parseBootstrapServers(this.list('controller.quorum.bootstrap.servers'));
+    this.usesZooKeeper = this.list('process.roles').length === 0;
     this.roles = this.#parseRoles();
     this.nodeId = this.#parseNodeId();
     this.logDirs = this.#parseLogDirs();
@@ -169,7 +173,8 @@ export class KafkaConfig {
 
   #parseRoles(): ReadonlySet<ProcessRole> {
     const roles = this.list('process.roles');
-    if (roles.length === 0) {
+    if (this.usesZooKeeper) {
+      if (this.optional('zookeeper.connect') !== null) return new Set(['broker']);
       throw new ConfigException(
         'Missing required configuration `zookeeper.connect` which has no default value.',
       );
@@ -187,6 +192,7 @@ export class KafkaConfig {
     if (nodeId !== this.properties.get('broker.id')) {
       throw new ConfigException('You must set `node.id` to the same value as `broker.id`.');
     }
+    if (this.usesZooKeeper) return this.number('broker.id');
     if (nodeId === undefined || Number(nodeId) < 0) {
       throw new ConfigException(
         'Missing configuration `node.id` which is required when `process.roles` is defined (i.e. when running in KRaft mode).',

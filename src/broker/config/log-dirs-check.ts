@@ -19,12 +19,13 @@ export interface CheckedLogDirs {
 
 /**
  * Checks that all log directories are formatted for this node and the same cluster (`MetaPropertiesEnsemble.verify`).
- * Rejects with LogDirsError, FileError, or CorruptFileError.
+ * Version 0 is that of ZooKeeper mode. Rejects with LogDirsError, FileError, or CorruptFileError.
  */
 export async function checkLogDirs(
   files: FileSystem,
   logDirs: readonly string[],
   nodeId: number,
+  version: 0 | 1 = 1,
 ): Promise<CheckedLogDirs> {
   const found = new Map<string, MetaProperties>();
   for (const logDir of logDirs) {
@@ -42,6 +43,11 @@ export async function checkLogDirs(
   const clusterId = first.clusterId ?? '';
   for (const [logDir, properties] of found) {
     const path = `${logDir}/${metaPropertiesName}`;
+    if (properties.version !== version) {
+      throw new LogDirsError(
+        `Found unexpected version in ${path}. Brokers in ZooKeeper mode and KRaft nodes cannot use the same log directory. Set log.dirs to another one.`,
+      );
+    }
     if (properties.nodeId !== nodeId) {
       throw new LogDirsError(
         `Stored node id ${properties.nodeId ?? ''} doesn't match previous node id ${nodeId} in ${path}. If you moved your data, make sure your configured node id matches. If you intend to create a new node, you should remove all data in your data directories.`,

@@ -5,6 +5,7 @@ import { type QuorumVoter, voterSetText } from './quorum-voters.ts';
 /** The part of a node's configuration that must fit its roles. */
 export interface RoleConfig {
   readonly nodeId: number;
+  readonly usesZooKeeper: boolean;
   readonly isBroker: boolean;
   readonly isController: boolean;
   readonly voters: readonly QuorumVoter[];
@@ -26,8 +27,9 @@ export interface RoleConfig {
  * Throws ConfigException.
  */
 export function checkRoles(config: RoleConfig): void {
-  requireVoters(config);
-  if (!config.isController) checkBrokerOnly(config);
+  if (!config.usesZooKeeper) requireVoters(config);
+  if (config.usesZooKeeper) checkZooKeeperMode(config);
+  else if (!config.isController) checkBrokerOnly(config);
   else if (config.isBroker) checkCombined(config);
   else checkControllerOnly(config);
   if (config.isBroker) checkBrokerListeners(config);
@@ -36,6 +38,21 @@ export function checkRoles(config: RoleConfig): void {
 
 function hasDynamicVoters({ bootstrapServers }: RoleConfig): boolean {
   return 0 < bootstrapServers.length;
+}
+
+function checkZooKeeperMode(config: RoleConfig): void {
+  requireConfig(
+    config.controllerListenerNames.length === 0,
+    `controller.listener.names must be empty when not running in KRaft mode: [${config.controllerListenerNames.join(', ')}]`,
+  );
+  requireConfig(
+    0 <= config.nodeId || config.optional('broker.id.generation.enable') === 'true',
+    'broker.id must be greater than or equal to 0',
+  );
+  requireConfig(
+    config.advertisedListeners.every(({ port }) => port !== 0),
+    'In ZooKeeper mode, this broker cannot advertise port 0. Choose a port in listeners.',
+  );
 }
 
 function checkBrokerOnly(config: RoleConfig): void {

@@ -2,10 +2,9 @@ import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
 
 /** Configs that Kafka uses but this broker ignores, with the reason. */
 const unused: readonly (readonly [names: RegExp, reason: string])[] = [
-  [
-    /^(zookeeper\.|broker\.id\.generation|reserved\.broker|control\.plane)/,
-    'there is no ZooKeeper',
-  ],
+  [/^zookeeper\.metadata\.migration/, 'a cluster cannot migrate from ZooKeeper to KRaft'],
+  [/^zookeeper\.(?!connect|session)/, 'the connection to ZooKeeper has no security and no tuning'],
+  [/^control\.plane/, 'the controller uses the inter-broker listener'],
   [/^(inter\.broker\.protocol|log\.message\.format)\.version$/, 'metadata.version is used instead'],
   [/^(controlled\.shutdown\.(max\.)?retr|leader\.imbalance\.per)/, 'KRaft does not need it'],
   [

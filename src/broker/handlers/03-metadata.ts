@@ -60,7 +60,9 @@ function handleMetadata(context: RequestContext, request: MetadataRequest): Resp
     brokers: brokerNodes(image, client.listenerName),
     clusterId: node.clusterId,
     // Kafka 3.8 with KRaft returns any live broker here, because brokers forward admin requests to the controller.
-    controllerId: node.nodeId,
+    controllerId: node.config.usesZooKeeper
+      ? (node.controller.activeControllerId ?? -1)
+      : node.nodeId,
     topics: topics.map((topic) => ({ ...topic, topicAuthorizedOperations })),
     clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
       ? authorizedOperations.cluster

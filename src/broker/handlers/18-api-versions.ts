@@ -40,15 +40,17 @@ function handleApiVersions(
   }
   const { image } = node.controller;
   const { hasLoggedVoters } = node.quorum;
+  const apiKeys = node
+    .apisOf(client.listenerName)
+    .filter(({ key }) => hasLoggedVoters || !voterChanges.includes(key))
+    .map(({ key, versions: [minVersion, maxVersion] }) => ({
+      apiKey: key,
+      minVersion,
+      maxVersion,
+    }));
+  if (node.config.usesZooKeeper) return { apiKeys };
   return {
-    apiKeys: node
-      .apisOf(client.listenerName)
-      .filter(({ key }) => hasLoggedVoters || !voterChanges.includes(key))
-      .map(({ key, versions: [minVersion, maxVersion] }) => ({
-        apiKey: key,
-        minVersion,
-        maxVersion,
-      })),
+    apiKeys,
     // Simplified: lists only features that are finalized by default: metadata.version from Kafka 3.8, and kraft.version
     // from Kafka 3.9 if the voters are in the metadata log.
     supportedFeatures: [

@@ -45,7 +45,10 @@ function handleDescribeCluster(
   return {
     clusterId,
     ...(1 <= apiVersion && { endpointType }),
-    controllerId: isControllerListener ? (controller.activeControllerId ?? -1) : node.nodeId,
+    controllerId:
+      isControllerListener || node.config.usesZooKeeper
+        ? (controller.activeControllerId ?? -1)
+        : node.nodeId,
     brokers: brokers.map(({ nodeId, host, port, rack, isFenced = false }) => ({
       brokerId: nodeId,
       host,

@@ -8,7 +8,7 @@ import { ControllerChannel } from './channel/controller-channel.ts';
 import { forwardingController, originOf } from './forwarding-controller.ts';
 import { forwardingQuorumRequests } from './forwarding-quorum-requests.ts';
 import type { QuorumNode } from './quorum-node.ts';
-import { leaderQuorumRequests, type QuorumRequests } from './quorum-requests.ts';
+import { leaderQuorumRequests, noQuorumRequests, type QuorumRequests } from './quorum-requests.ts';
 
 /** This node's access to the active controller and the quorum's leader. `dispose` closes the connections. */
 export interface ControllerRequests extends Disposable {
@@ -24,7 +24,7 @@ export function openControllerRequests(
   const { nodeId } = config;
   const sessionTimeoutMs = config.number('broker.session.timeout.ms');
   const requestTimeoutMs = config.number('request.timeout.ms');
-  const security = peerSecurityOf(config, 'controller');
+  const security = peerSecurityOf(config, config.usesZooKeeper ? 'broker' : 'controller');
   const user = security.sasl?.username;
   const self = originOf(
     `forwarding-${nodeId}`,
@@ -34,8 +34,8 @@ export function openControllerRequests(
     new ControllerChannel(ports, {
       nodeId,
       clientId: `${name}-${nodeId}`,
-      leader: () => quorum.raft.quorum.leaderAndEpoch,
-      addressOf: (id) => quorum.raft.addressOf(id),
+      leader: () => quorum.log.leaderAndEpoch,
+      addressOf: (id) => quorum.addressOf(id),
       requestTimeoutMs: timeoutMs,
       security,
     });
@@ -48,14 +48,14 @@ export function openControllerRequests(
     self,
     local: quorum.controller,
     metadata: quorum.metadata,
-    leaderId: () => quorum.raft.quorum.leaderAndEpoch.leaderId,
+    leaderId: () => quorum.log.leaderAndEpoch.leaderId,
     channels,
     sessionTimeoutMs,
     requestTimeoutMs,
   });
   const quorumRequests = forwardingQuorumRequests({
     self,
-    local: leaderQuorumRequests(quorum.raft),
+    local: config.usesZooKeeper ? noQuorumRequests : leaderQuorumRequests(quorum.raft),
     channel: channels.forwarding,
     requestTimeoutMs,
   });

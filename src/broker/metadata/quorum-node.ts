@@ -1,15 +1,20 @@
 import type { Disposable } from '../../base/disposable.ts';
 import { FileError, readFile } from '../../base/file-system.ts';
+import type { SocketAddress } from '../../base/network.ts';
 import { decodeBootstrapCheckpoint } from '../../controller/bootstrap.ts';
 import type { Controller } from '../../controller/controller.ts';
 import { controllerApi } from '../../controller/controller-api.ts';
 import type { ControllerSettings } from '../../controller/controller-context.ts';
 import type { MetadataImage } from '../../controller/metadata-image.ts';
-import { MetadataLoader, type MetadataLoaderOptions } from '../../controller/metadata-loader.ts';
+import { MetadataLoader } from '../../controller/metadata-loader.ts';
 import type { MetadataRecordInput } from '../../controller/metadata-record.ts';
-import { QuorumController } from '../../controller/quorum-controller.ts';
+import {
+  QuorumController,
+  type QuorumControllerOptions,
+} from '../../controller/quorum-controller.ts';
 import { topicConfigs } from '../../controller/schemas/topic-configs.ts';
 import type { CreatableTopicConfigs } from '../../protocol/schemas/19-create-topics.ts';
+import type { Quorum } from '../../raft/raft-listener.ts';
 import { brokerLayers, effectiveTopicConfig } from '../config/config-layers.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { BrokerPorts } from '../network/broker-ports.ts';
@@ -17,13 +22,18 @@ import { openRaftNode, type RaftNode } from './raft-node.ts';
 
 /** This node's replica of the metadata, and its controller if it is one (Kafka's `SharedServer`). */
 export interface QuorumNode {
+  /** The metadata log and its leader, the active controller. */
+  readonly log: Quorum;
+  /** Throws in ZooKeeper mode. */
   readonly raft: RaftNode;
+  /** Returns the address at which a controller takes the requests of brokers. */
+  addressOf(id: number): SocketAddress | undefined;
   /** The committed metadata that this node has received. */
   readonly metadata: Pick<MetadataLoader, 'image' | 'onImage'>;
   /** This node's own controller, active or not. Undefined on a node that is only a broker. */
   readonly controller: Controller | undefined;
-  /** Joins the quorum. Rejects with QuorumStateError or FileError. */
-  start(): Promise<void>;
+  /** Joins the quorum. Rejects with QuorumStateError, StartupError or FileError. */
+  start(signal: AbortSignal): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -40,36 +50,46 @@ export async function openQuorumNode(
   options: QuorumNodeOptions,
 ): Promise<QuorumNode> {
   const raft = await openRaftNode(ports, config, options);
-  const { clock, logger } = ports;
-  const { onFault } = options;
-  const loading: MetadataLoaderOptions = {
-    quorum: raft.quorum,
-    clock,
-    logger,
-    snapshotBytesMax: config.number('metadata.log.max.record.bytes.between.snapshots'),
-    snapshotIntervalMs: config.number('metadata.log.max.snapshot.interval.ms'),
-    onFault,
-  };
+  const common = { ...controllerOptionsOf(ports, config, options), quorum: raft.quorum };
   if (!config.isController) {
-    const metadata = new MetadataLoader(loading);
+    const metadata = new MetadataLoader(common);
     metadata.follow();
     return quorumNode(raft, metadata, undefined);
   }
-  const settings = controllerSettingsOf(config, options.clusterId, raft);
-  const bootstrap = await readBootstrapRecords(ports.files, config.metadataLogDir);
   const controller = new QuorumController({
-    ...loading,
-    scheduler: ports.scheduler,
-    random: ports.random,
-    settings,
-    bootstrap,
+    ...common,
+    settings: {
+      ...common.settings,
+      get voterIds() {
+        return raft.quorum.voterSet.map(({ id }) => id);
+      },
+    },
+    bootstrap: await readBootstrapRecords(ports.files, config.metadataLogDir),
+  });
+  return quorumNode(raft, controller, controllerApi(controller));
+}
+
+/** Returns the options of a controller that are the same with KRaft and with ZooKeeper. */
+export function controllerOptionsOf(
+  { clock, scheduler, random, logger }: BrokerPorts,
+  config: KafkaConfig,
+  { clusterId, onFault }: QuorumNodeOptions,
+): Omit<QuorumControllerOptions, 'quorum' | 'bootstrap'> {
+  return {
+    clock,
+    scheduler,
+    random,
+    logger,
+    onFault,
+    snapshotBytesMax: config.number('metadata.log.max.record.bytes.between.snapshots'),
+    snapshotIntervalMs: config.number('metadata.log.max.snapshot.interval.ms'),
+    settings: controllerSettingsOf(config, clusterId),
     describeTopicConfigs: (image, overrides) => describeTopicConfigs(image, overrides, config),
     maxIdleIntervalMs: config.number('metadata.max.idle.interval.ms'),
     balanceIntervalMs: config.boolean('auto.leader.rebalance.enable')
       ? config.number('leader.imbalance.check.interval.seconds') * 1_000
       : 0,
-  });
-  return quorumNode(raft, controller, controllerApi(controller));
+  };
 }
 
 function quorumNode(
@@ -79,7 +99,9 @@ function quorumNode(
 ): QuorumNode {
   let closing: Promise<void> | undefined;
   return {
+    log: raft.quorum,
     raft,
+    addressOf: raft.addressOf,
     metadata,
     controller,
     start: () => raft.start(),
@@ -95,10 +117,10 @@ function quorumNode(
  * Resolves when this node has loaded all metadata up to the high watermark that it knows
  * (`MetadataLoader.stillNeedToCatchUp`). Waits if there is no quorum yet. Also resolves when `signal` aborts.
  */
-export function untilCaughtUp({ raft, metadata }: QuorumNode, signal: AbortSignal): Promise<void> {
+export function untilCaughtUp({ log, metadata }: QuorumNode, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const listening = metadata.onImage((image) => {
-      const { highWatermark = 0 } = raft.quorum;
+      const { highWatermark = 0 } = log;
       const isCaughtUp = 0 < highWatermark && highWatermark <= image.provenance.offset + 1;
       if (isCaughtUp && 0 < image.features.size) done();
     });
@@ -113,18 +135,11 @@ export function untilCaughtUp({ raft, metadata }: QuorumNode, signal: AbortSigna
   });
 }
 
-function controllerSettingsOf(
-  config: KafkaConfig,
-  clusterId: string,
-  { quorum }: RaftNode,
-): ControllerSettings {
+function controllerSettingsOf(config: KafkaConfig, clusterId: string): ControllerSettings {
   return {
     nodeId: config.nodeId,
     clusterId,
     isCombined: config.isBroker,
-    get voterIds() {
-      return quorum.voterSet.map(({ id }) => id);
-    },
     staticConfigs: config.properties,
     defaultNumPartitions: config.number('num.partitions'),
     defaultReplicationFactor: config.number('default.replication.factor'),

@@ -55,3 +55,14 @@ export function leaderQuorumRequests(raft: RaftNode): QuorumRequests {
     removeVoter: (request) => leading(() => local.removeVoter(request)),
   };
 }
+
+const refuse = () =>
+  Promise.reject(new ControllerError('UNSUPPORTED_VERSION', 'This cluster uses ZooKeeper.'));
+
+/** A cluster in ZooKeeper mode has no metadata quorum. */
+export const noQuorumRequests: QuorumRequests = {
+  hasLoggedVoters: false,
+  describe: refuse,
+  addVoter: refuse,
+  removeVoter: refuse,
+};

@@ -1,5 +1,6 @@
 import type { MetadataImage } from '../../controller/metadata-image.ts';
 import type { Metric, MetricSample } from '../../http/prometheus-text.ts';
+import { RaftClient } from '../../raft/raft-client.ts';
 import type { QuorumNode } from '../metadata/quorum-node.ts';
 import type { BrokerPorts } from '../network/broker-ports.ts';
 import type { Partition } from '../replication/partition.ts';
@@ -161,8 +162,8 @@ function requestMetrics(metrics: RequestMetrics, nowMs: number): readonly Metric
   ];
 }
 
-function controllerMetrics({ raft, metadata: { image } }: QuorumNode): readonly Metric[] {
-  const { nodeId, leaderAndEpoch } = raft.quorum;
+function controllerMetrics({ log, metadata: { image } }: QuorumNode): readonly Metric[] {
+  const { nodeId, leaderAndEpoch } = log;
   const partitions = [...image.topics.byName.values()].flatMap((topic) => topic.partitions);
   const gauges = {
     ActiveControllerCount: leaderAndEpoch.leaderId === nodeId ? 1 : 0,
@@ -184,7 +185,8 @@ function brokersOf({ brokers }: MetadataImage, isFenced: boolean): number {
   return [...brokers.values()].filter(({ fenced }) => fenced === isFenced).length;
 }
 
-function raftMetrics({ raft: { quorum } }: QuorumNode): readonly Metric[] {
+function raftMetrics({ log: quorum }: QuorumNode): readonly Metric[] {
+  if (!(quorum instanceof RaftClient)) return [];
   const { leaderAndEpoch, highWatermark, logEndOffset } = quorum;
   const gauges = {
     current_leader: leaderAndEpoch.leaderId ?? -1,

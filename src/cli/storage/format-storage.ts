@@ -33,6 +33,11 @@ interface Format {
 export async function formatStorage(call: ArgparseCall, config: KafkaConfig): Promise<ExitCode> {
   const { ctx, output, parsed } = call;
   const refuse = (message: string) => terse(output, message);
+  if (config.usesZooKeeper) {
+    refuse(
+      'The kafka configuration file appears to be for a legacy cluster. Formatting is only supported for clusters in KRaft mode.',
+    );
+  }
   const version = chooseMetadataVersion(parsed, config, refuse);
   const users = scramRecords(ctx, parsed.values.get('add-scram') ?? [], refuse);
   if (0 < users.length && !isScramSupported(version.level)) {
