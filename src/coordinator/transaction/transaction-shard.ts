@@ -18,6 +18,8 @@ export class TransactionShard implements CoordinatorShard<TransactionRecord> {
   readonly #transactions = new Map<string, Transaction>();
   /** Transactional ids with a record that is not yet committed. */
   readonly #pending = new Set<string>();
+  /** When this coordinator got each state, on the monotonic clock. */
+  readonly #replayedAtMs = new WeakMap<Transaction, number>();
   readonly #disposal = new AbortController();
 
   constructor(context: TransactionContext) {
@@ -39,7 +41,10 @@ export class TransactionShard implements CoordinatorShard<TransactionRecord> {
 
   replay({ transactionalId, transaction }: TransactionRecord): void {
     if (transaction === null) this.#transactions.delete(transactionalId);
-    else this.#transactions.set(transactionalId, transaction);
+    else {
+      this.#transactions.set(transactionalId, transaction);
+      this.#replayedAtMs.set(transaction, this.#context.clock.monotonicMs());
+    }
   }
 
   /** Does nothing, because `__transaction_state` has no transactional records. */
@@ -75,13 +80,19 @@ export class TransactionShard implements CoordinatorShard<TransactionRecord> {
     }
   }
 
-  /** Returns transactions that are open for longer than their producer's `transaction.timeout.ms`. */
+  /**
+   * Returns transactions that are open for longer than their producer's `transaction.timeout.ms`. Kafka only looks at
+   * the start time. If a wrong clock has put that time in the future, consumers there wait until it has come.
+   */
   timedOut(): readonly Transaction[] {
-    const nowMs = this.#context.clock.nowMs();
-    return [...this.#transactions.values()].filter(
-      ({ transactionalId, state, startedAtMs, timeoutMs }) =>
-        state === 'Ongoing' && startedAtMs + timeoutMs < nowMs && !this.isPending(transactionalId),
-    );
+    const { clock } = this.#context;
+    const [nowMs, monotonicMs] = [clock.nowMs(), clock.monotonicMs()];
+    return [...this.#transactions.values()].filter((transaction) => {
+      const { transactionalId, state, startedAtMs, timeoutMs } = transaction;
+      if (state !== 'Ongoing' || this.isPending(transactionalId)) return false;
+      const unchangedMs = monotonicMs - (this.#replayedAtMs.get(transaction) ?? monotonicMs);
+      return timeoutMs < Math.max(nowMs - startedAtMs, unchangedMs);
+    });
   }
 
   /** Writes the markers to all partitions of a prepared transaction, then records that it is complete. */
