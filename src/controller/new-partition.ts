@@ -5,7 +5,11 @@ import {
   type Uuid,
 } from './metadata-image.ts';
 import type { MetadataRecordInput } from './metadata-record.ts';
-import { directoryIds, partitionRecordVersion } from './metadata-version.ts';
+import {
+  directoryIds,
+  isDirectoryAssignmentSupported,
+  partitionRecordVersion,
+} from './metadata-version.ts';
 
 /** Returns the record of a new partition, or undefined if no replica is active and could lead it. */
 export function newPartitionRecord(
@@ -17,9 +21,10 @@ export function newPartitionRecord(
   const isr = replicas.filter((id) => isActiveBroker(image, id));
   const [leader] = isr;
   if (leader === undefined) return undefined;
+  const level = metadataVersionOf(image);
   return {
     kind: 'PartitionRecord',
-    version: partitionRecordVersion(metadataVersionOf(image)),
+    version: partitionRecordVersion(level),
     message: {
       partitionId,
       topicId,
@@ -28,7 +33,9 @@ export function newPartitionRecord(
       leader,
       leaderEpoch: 0,
       partitionEpoch: 0,
-      directories: replicas.map((id) => defaultDirectory(image, id)),
+      directories: isDirectoryAssignmentSupported(level)
+        ? replicas.map((id) => defaultDirectory(image, id))
+        : [],
     },
   };
 }
