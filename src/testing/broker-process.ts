@@ -9,7 +9,8 @@ import { cpuSecondsOf } from './cpu-seconds.ts';
 import { projectRoot } from './project-root.ts';
 
 const startDeadlineMs = 60_000;
-const startedLine = 'Kafka Server started';
+/** The log lines of a node with KRaft, a broker with ZooKeeper, and a ZooKeeper server. */
+const startedLine = /Kafka Server started|\[KafkaServer id=\d+\] started|INFO (LEADING|FOLLOWING)/;
 const clusterId = 'MkU3OEVBNTcwNTJENDM2Qk';
 const outputKept = 200_000;
 
@@ -176,7 +177,7 @@ export class BrokerProcess {
       child.once('exit', onExit);
       const onData = (chunk: Buffer) => {
         this.#output = (this.#output + chunk.toString()).slice(-outputKept);
-        if (this.#output.includes(startedLine)) settle();
+        if (startedLine.test(this.#output)) settle();
       };
       child.stdout?.on('data', onData);
       child.stderr?.on('data', onData);

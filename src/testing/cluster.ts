@@ -94,7 +94,7 @@ export class TestCluster {
   /** The id of the active controller, as running nodes know it. Undefined while they know none. */
   get activeController(): number | undefined {
     for (const { broker } of this.nodes) {
-      const { leaderId } = broker?.quorum.raft.quorum.leaderAndEpoch ?? {};
+      const { leaderId } = broker?.quorum.log.leaderAndEpoch ?? {};
       if (leaderId !== undefined && this.machine(leaderId).isRunning) return leaderId;
     }
     return undefined;

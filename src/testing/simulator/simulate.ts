@@ -2,6 +2,7 @@ import {
   simulateCluster,
   simulatePowerCuts,
   simulateTransactions,
+  simulateZooKeeperMode,
 } from './cluster/simulate-cluster.ts';
 import { simulateCompaction } from './compaction/simulate-compaction.ts';
 import { simulateRaft } from './raft/simulate-raft.ts';
@@ -22,6 +23,8 @@ export function simulate(
       return simulatePowerCuts(options);
     case 'transactions':
       return simulateTransactions(options);
+    case 'zookeeper':
+      return simulateZooKeeperMode(options);
     case 'streams':
       return simulateStreams(options);
     case 'compaction':

@@ -3,7 +3,8 @@ import type { Finding } from './theorems/theorem.ts';
 /**
  * `power` is `cluster` with power failures in which partitions lose unflushed records.
  * `transactions` is `cluster` with transactional producers. `streams` kills instances of a Kafka
- * Streams application. `compaction` is one log with its cleaner.
+ * Streams application. `compaction` is one log with its cleaner. `zookeeper` is `cluster` in
+ * ZooKeeper mode, with faults of the ensemble too.
  */
 export const scenarios = [
   'raft',
@@ -12,6 +13,7 @@ export const scenarios = [
   'transactions',
   'streams',
   'compaction',
+  'zookeeper',
 ] as const;
 export type Scenario = (typeof scenarios)[number];
 
@@ -35,6 +37,8 @@ export interface Traits {
    * it flushes them.
    */
   readonly losesLogEnds: boolean;
+  /** The nodes are brokers in ZooKeeper mode. */
+  readonly usesZooKeeper?: boolean;
 }
 
 /**

@@ -19,7 +19,7 @@ import { membershipOf, type ZooKeeperConfig } from '../zookeeper-config.ts';
 import type { ZooKeeperPorts } from '../zookeeper-ports.ts';
 import { Expiry } from './expiry.ts';
 import { PeerLinks } from './peer-links.ts';
-import { sendRaftRequest, serveRaftRequest } from './raft-calls.ts';
+import { raftTransport, serveRaftRequest } from './raft-calls.ts';
 
 /** A server that is `looking` for a leader serves no clients. */
 export type PeerMode = 'standalone' | 'leader' | 'follower' | 'looking';
@@ -99,10 +99,7 @@ export class QuorumPeer {
       config: raftConfig,
       log,
       elections: new QuorumStateFile(ports.files, log.folder, voters),
-      transport: {
-        send: (to, request) =>
-          sendRaftRequest((body) => this.#links.call(to, request.api, body), request),
-      },
+      transport: raftTransport(this.#links),
       onFault: listener.onFault,
     });
   }

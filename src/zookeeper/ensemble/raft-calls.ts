@@ -15,10 +15,12 @@ import {
   fetchSnapshotResponse,
 } from '../../protocol/schemas/59-fetch-snapshot.ts';
 import type { RaftClient } from '../../raft/raft-client.ts';
+import type { RaftTransport } from '../../raft/raft-client-options.ts';
 import type { RaftRequest, RaftResponse } from '../../raft/raft-messages.ts';
 import * as wire from '../../raft/raft-wire-client.ts';
 import { RaftApis } from '../../raft/raft-wire-server.ts';
 import { KeeperError } from '../wire/keeper-error.ts';
+import type { PeerLinks } from './peer-links.ts';
 
 // The servers exchange the Raft messages of Kafka in their newest versions. `RaftApis` validates them.
 
@@ -46,7 +48,24 @@ const calls = {
   ),
 };
 
-export async function sendRaftRequest(send: Send, request: RaftRequest): Promise<RaftResponse> {
+/**
+ * Returns a transport that reports only the latest request to each server. After a change of its role, Raft does not
+ * wait for an earlier request. A late response would start a second series of fetches beside the first one.
+ */
+export function raftTransport(links: PeerLinks): RaftTransport {
+  const latest = new Map<number, Promise<RaftResponse>>();
+  return {
+    send: (to, request) =>
+      new Promise((resolve) => {
+        const response = sendRaftRequest((body) => links.call(to, request.api, body), request);
+        latest.set(to, response);
+        const report = () => latest.get(to) === response && resolve(response);
+        response.then(report, report);
+      }),
+  };
+}
+
+async function sendRaftRequest(send: Send, request: RaftRequest): Promise<RaftResponse> {
   const { api } = request;
   switch (api) {
     case 'vote':

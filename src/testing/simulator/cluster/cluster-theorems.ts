@@ -1,5 +1,5 @@
 import type { Partition } from '../../../broker/replication/partition.ts';
-import type { RaftClient } from '../../../raft/raft-client.ts';
+import type { Quorum } from '../../../raft/raft-listener.ts';
 import type { Story } from '../story.ts';
 import { MonotonicHighWatermark } from '../theorems/monotonic-high-watermark.ts';
 import { NoOwnFault } from '../theorems/no-own-fault.ts';
@@ -48,24 +48,25 @@ export class ClusterTheorems {
     for (const node of nodes) {
       const { broker } = node;
       if (broker === undefined) continue;
-      this.#lookAtQuorum(node, broker.quorum.raft.quorum);
+      this.#lookAtQuorum(node, broker.quorum.log);
       for (const partition of broker.services.replicas.partitions()) {
         if (this.#topics.has(partition.topic)) this.#lookAtPartition(node, partition);
       }
     }
   }
 
-  #lookAtQuorum(node: SimulatedNode, raft: RaftClient): void {
-    if (!this.#seen.has(raft)) this.#hear(node, raft);
-    const seen = this.#seenOf(raft);
-    const { role, highWatermark = 0 } = raft;
+  #lookAtQuorum(node: SimulatedNode, quorum: Quorum): void {
+    if (!this.#seen.has(quorum)) this.#hear(node, quorum);
+    const seen = this.#seenOf(quorum);
+    const { highWatermark = 0 } = quorum;
+    const { leaderId, epoch } = quorum.leaderAndEpoch;
     if (seen.highWatermark !== highWatermark) {
       seen.highWatermark = highWatermark;
       this.#highWatermark.knows(`the metadata log of ${lifeOf(node)}`, highWatermark);
     }
-    if (role.kind !== 'leader' || seen.epoch === role.epoch) return;
-    seen.epoch = role.epoch;
-    this.#leads(quorumScope, role.epoch, node);
+    if (leaderId !== node.id || seen.epoch === epoch) return;
+    seen.epoch = epoch;
+    this.#leads(quorumScope, epoch, node);
   }
 
   #lookAtPartition(node: SimulatedNode, partition: Partition): void {
@@ -108,9 +109,9 @@ export class ClusterTheorems {
   }
 
   /** Compares every committed record of the metadata log on every node. */
-  #hear(node: SimulatedNode, raft: RaftClient): void {
+  #hear(node: SimulatedNode, quorum: Quorum): void {
     const life = lifeOf(node);
-    raft.register({
+    quorum.register({
       handleCommit: ({ baseOffset, epoch, values }) => {
         const content = values.map((value) => decoder.decode(value)).join('|');
         this.#metadata.has(life, baseOffset, `${epoch}:${content}`);

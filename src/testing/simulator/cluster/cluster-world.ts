@@ -50,6 +50,8 @@ export class ClusterWorld {
   finding: Finding | undefined;
   /** Called when a process has ended. */
   onDown: (node: SimulatedNode) => void = () => undefined;
+  /** Called after each event. */
+  onStep: () => void = () => undefined;
 
   constructor({ seed, nodes, traits, defects }: ClusterWorldOptions) {
     this.random = new SeededRandom(seed);
@@ -105,6 +107,7 @@ export class ClusterWorld {
       await scheduler.advance(stepMs);
       this.theorems.look(this.nodes);
       this.#lookAtPromise();
+      this.onStep();
     }
     return this.finding === undefined;
   }

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { report } from '../simulation.ts';
-import { simulateCluster, simulatePowerCuts, simulateTransactions } from './simulate-cluster.ts';
+import {
+  simulateCluster,
+  simulatePowerCuts,
+  simulateTransactions,
+  simulateZooKeeperMode,
+} from './simulate-cluster.ts';
 
 /**
  * Seeds that have found bugs.
@@ -39,8 +44,10 @@ test.for([
 );
 
 // Seed 1 found a bug: a broker that coordinated no group wrote a group's offsets to a partition
-// that does not exist.
+// that does not exist. Seed 1480 found a transaction that did not time out, because the clock of
+// its first coordinator was ahead.
 test.for([
+  { seed: 1480, nodes: 3 },
   { seed: 1, nodes: 3 },
   { seed: 4, nodes: 5 },
 ])(
@@ -53,6 +60,12 @@ test.for([
     expect(result.counts['aborted']).toBeGreaterThan(0);
   },
 );
+
+test.for([0, 1, 2])('ZooKeeper mode, seed %i: every theorem holds', async (seed) => {
+  const result = await simulateZooKeeperMode({ seed, nodes: 3 });
+  expect(result.finding, report(result)).toBeUndefined();
+  expect(result.counts['acknowledged']).toBeGreaterThan(50);
+});
 
 test('the same seed tells the same story, byte by byte', { timeout: 60_000 }, async () => {
   const first = await simulateCluster({ seed: 3, nodes: 3 });

@@ -10,6 +10,7 @@ import { EventuallyLive } from '../theorems/eventually-live.ts';
 import { ClusterNemesis } from './cluster-nemesis.ts';
 import { ClusterWorkload } from './cluster-workload.ts';
 import { type ClusterDefects, ClusterWorld, orders } from './cluster-world.ts';
+import { SimulatedEnsemble } from './simulated-ensemble.ts';
 import { TransactionWorkload } from './transaction-workload.ts';
 import type { Workload } from './workload.ts';
 
@@ -41,6 +42,12 @@ export async function simulateTransactions(
   return await simulateWorld('transactions', options, { traits: traitsOf(options.seed), defects });
 }
 
+/** The same with brokers in ZooKeeper mode. */
+export async function simulateZooKeeperMode(options: SimulationOptions): Promise<SimulationResult> {
+  const traits = { ...traitsOf(options.seed), usesZooKeeper: true };
+  return await simulateWorld('zookeeper', options, { traits, defects: {} });
+}
+
 async function simulateWorld(
   scenario: Scenario,
   options: SimulationOptions,
@@ -58,12 +65,14 @@ async function simulateWorld(
 class ClusterRun {
   readonly #world: ClusterWorld;
   readonly #nemesis: ClusterNemesis;
+  readonly #ensemble: SimulatedEnsemble | undefined;
   readonly #workload: Workload;
   readonly #live: EventuallyLive;
 
   constructor(world: ClusterWorld, workload: Workload) {
     this.#world = world;
     this.#nemesis = new ClusterNemesis(world);
+    this.#ensemble = world.traits.usesZooKeeper ? new SimulatedEnsemble(world) : undefined;
     this.#workload = workload;
     this.#live = new EventuallyLive(world.report, LIVE_WITHIN_MS);
     world.onDown = (node) => this.#nemesis.restartLater(node);
@@ -72,7 +81,7 @@ class ClusterRun {
   get counts(): Readonly<Record<string, number>> {
     const { theorems } = this.#world;
     return {
-      faults: this.#nemesis.faultCount,
+      faults: this.#nemesis.faultCount + (this.#ensemble?.faultCount ?? 0),
       leaders: theorems.leaderCount,
       ...this.#workload.counts,
     };
@@ -80,7 +89,7 @@ class ClusterRun {
 
   async play(): Promise<void> {
     const world = this.#world;
-    for (const node of world.nodes) await node.format();
+    if (this.#ensemble === undefined) for (const node of world.nodes) await node.format();
     for (const node of world.nodes) node.start();
     const isStarted = () => world.nodes.every(({ broker }) => broker !== undefined);
     if (!(await world.passUntil(START_WITHIN_MS, isStarted)))
@@ -88,13 +97,16 @@ class ClusterRun {
     await this.#finish(this.#workload.createTopic(), 'the topic has not been created');
     this.#workload.start();
     this.#nemesis.start();
+    this.#ensemble?.startFaults();
     await world.passUntil(FAULTS_FOR_MS, () => false);
     this.#nemesis.heal();
+    this.#ensemble?.heal();
     await this.#becomeLive();
     this.#workload.stop();
     await this.#settleRecords();
     await this.#finish(this.#workload.readAll(), 'not all could be read');
     this.#workload.dispose();
+    await this.#ensemble?.settle();
   }
 
   async #becomeLive(): Promise<void> {
@@ -152,15 +164,15 @@ class ClusterRun {
       const { broker } = node;
       if (broker === undefined)
         return `${node.name} ${node.isRunning ? 'is starting' : 'is down'}; its log ends: ${node.logLines.slice(-3).join(' / ')}`;
-      const { role, highWatermark } = broker.quorum.raft.quorum;
-      return `${node.name} is ${role.kind} in epoch ${role.epoch}, high watermark ${highWatermark}`;
+      const { leaderAndEpoch: known, highWatermark } = broker.quorum.log;
+      return `${node.name} knows leader ${known.leaderId} in epoch ${known.epoch}, high watermark ${highWatermark}`;
     });
     return `${nodes.join('; ')}; ${this.#describePartitions()}`;
   }
 
   #describePartitions(): string {
     const known = this.#world.nodes.find(
-      ({ broker }) => broker?.quorum.raft.quorum.role.kind === 'leader',
+      ({ broker, id }) => broker?.quorum.log.leaderAndEpoch.leaderId === id,
     );
     const image = known?.broker?.quorum.metadata.image;
     const topic = image === undefined ? undefined : topicByName(image, orders.topic);

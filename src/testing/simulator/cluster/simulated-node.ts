@@ -10,6 +10,7 @@ import { VirtualProcess } from '../../../host/virtual/virtual-process.ts';
 import type { VirtualScheduler } from '../../../host/virtual/virtual-scheduler.ts';
 import { noCodecs } from '../../../protocol/records/compression.ts';
 import { writeMetaProperties } from '../../../storage/meta-properties.ts';
+import { zooKeeperMode } from '../../zookeeper/virtual-ensemble.ts';
 import { Disk } from '../disk.ts';
 import { directoryIdOf, formatVoters } from '../dynamic-voters.ts';
 import { MachineClock } from '../machine-clock.ts';
@@ -204,6 +205,11 @@ export class SimulatedNode {
       'log.segment.bytes': '65536',
       'metadata.log.max.record.bytes.between.snapshots': '8000',
       'metadata.max.retention.bytes': '0',
+      ...(traits.usesZooKeeper && {
+        ...zooKeeperMode,
+        'zookeeper.connection.timeout.ms': '60000',
+        'metadata.log.max.record.bytes.between.snapshots': '500',
+      }),
     };
   }
 }
