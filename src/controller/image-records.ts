@@ -60,7 +60,8 @@ function* topicRecords(
   yield { kind: 'TopicRecord', version: 0, message: { name, topicId } };
   const version = partitionRecordVersion(metadataVersionOf(image));
   for (const [partitionId, partition] of partitions.entries()) {
-    const message = { partitionId, topicId, ...withoutElr(partition) };
+    const directories = version === 0 ? [] : partition.directories;
+    const message = { partitionId, topicId, ...withoutElr(partition), directories };
     yield { kind: 'PartitionRecord', version, message };
   }
 }
