@@ -65,7 +65,7 @@ test('watches show the death of the controller, and the shell waits out a lost q
   const watched = recording('shell-watch-controller.txt');
   const killController = () => {
     cluster.machine(3).crash();
-    return pause(25_000);
+    return pause(45_000);
   };
   expect(comparable(await replay(cluster, watched, { 4: killController }))).toBe(
     comparable(watched),

@@ -24,13 +24,13 @@ export function isNodeId(name: string): boolean {
  * broker finds no error. The controller checks all other changes.
  */
 export function ownConfigProblem(
-  { node: { config, controller, nodeId }, client }: NodeRequestContext,
+  { node: { config, controller, nodeId }, client, isForwarded }: NodeRequestContext,
   resource: { readonly resourceType: number; readonly resourceName: string },
   changes: readonly ConfigChange[],
 ): string | null {
   const { resourceType, resourceName } = resource;
   // Controllers accept configs of all nodes.
-  if (config.isControllerListener(client.listenerName)) return null;
+  if (isForwarded || config.isControllerListener(client.listenerName)) return null;
   if (!knownResourceTypes.has(resourceType)) return `Unknown resource type ${resourceType}`;
   if (resourceType !== configResourceTypes.BROKER) return null;
   if (resourceName !== '') {

@@ -35,7 +35,9 @@ async function losingElection(
 
 /** Starts a cluster and repeats the commands and the failures of the recording. Broker 3 ends as the controller. */
 export async function startRecordedCluster() {
-  const nodeProperties = { 3: { 'zookeeper.session.timeout.ms': '18000' } };
+  // A delayed broker must keep its session.
+  const timeout = 'zookeeper.session.timeout.ms';
+  const nodeProperties = { 1: { [timeout]: '18000' }, 3: { [timeout]: '40000' } };
   const started = await startZooKeeperCluster({ nodeProperties });
   const { cluster } = started;
   const restart = async (id: number) => {

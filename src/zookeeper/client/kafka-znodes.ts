@@ -36,6 +36,6 @@ export function jsonField(text: string | undefined, name: string): unknown {
 
 function toEndpoint(url: unknown): [string, SocketAddress][] {
   const [, name, host = '', port] =
-    (typeof url === 'string' && /^([\w-]+):\/\/\[?(.*?)\]?:(\d+)$/.exec(url)) || [];
-  return name === undefined ? [] : [[name, { host, port: Number(port) }]];
+    (typeof url === 'string' && /^([\w-]+):\/\/\[?([\w.:-]+?)\]?:(\d+)$/.exec(url)) || [];
+  return name === undefined || 65_535 < Number(port) ? [] : [[name, { host, port: Number(port) }]];
 }

@@ -14,6 +14,7 @@ import { KeeperError } from '../wire/keeper-error.ts';
 import { acl, type Identity, openAcl, permissions, type Stat } from '../wire/messages.ts';
 import { parentOf } from '../wire/znode-path.ts';
 import { isAllowed } from './acls.ts';
+import { inHashOrder } from './hash-order.ts';
 
 /** A znode as snapshots store it. */
 export const znode = record({
@@ -99,6 +100,10 @@ export class DataTree {
 
   childrenOf(path: string): ReadonlySet<string> {
     return this.#children.get(path) ?? new Set();
+  }
+
+  ephemeralsOf(sessionId: bigint): readonly string[] {
+    return inHashOrder([...(this.#ephemerals.get(sessionId) ?? [])], 16);
   }
 
   statOf(node: Znode): Stat {

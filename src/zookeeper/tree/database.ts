@@ -106,7 +106,7 @@ export class Database {
 
   #closeSession(sessionId: bigint, timeMs: number): Outcome {
     this.#sessions.delete(sessionId);
-    return this.#remove([...(this.tree.ephemerals.get(sessionId) ?? [])], timeMs);
+    return this.#remove(this.tree.ephemeralsOf(sessionId), timeMs);
   }
 
   #remove(paths: readonly string[], timeMs: number): Outcome {

@@ -1,4 +1,3 @@
-import { javaStringHash } from '../../coordinator/runtime/java-string-hash.ts';
 import { KeeperError, keeperCodes } from '../wire/keeper-error.ts';
 import {
   type EventType,
@@ -13,6 +12,7 @@ import { kindsOf, type Watches, type WatchKind } from '../wire/watches.ts';
 import { isWithin } from '../wire/znode-path.ts';
 import { isAllowed } from './acls.ts';
 import type { DataTree, Znode } from './data-tree.ts';
+import { inHashOrder } from './hash-order.ts';
 
 /** A connected client, as reads see it. */
 export interface Reader {
@@ -43,14 +43,8 @@ export function read(tree: DataTree, reader: Reader, request: Request): Result |
     case 'getACL':
       return getAcl(tree, reader, request.path);
     case 'getEphemerals': {
-      const own = [...(tree.ephemerals.get(reader.sessionId) ?? [])];
-      return {
-        op,
-        paths: inHashOrder(
-          own.filter((path) => path.startsWith(request.path)),
-          16,
-        ),
-      };
+      const own = tree.ephemeralsOf(reader.sessionId);
+      return { op, paths: own.filter((path) => path.startsWith(request.path)) };
     }
     case 'getAllChildrenNumber': {
       const root = tree.getAllowed(request.path, permissions.read, reader.identities).path;
@@ -155,16 +149,4 @@ function readPart(tree: DataTree, reader: Reader, part: PartRequest): PartResult
     if (!(error instanceof KeeperError)) throw error;
     return { op: 'error', code: keeperCodes[error.code] };
   }
-}
-
-/** Orders names like a Java HashSet. A client that forgets to sort them then fails here as it does on ZooKeeper. */
-function inHashOrder(names: readonly string[], firstCapacity: number): readonly string[] {
-  let capacity = firstCapacity;
-  while (0.75 * capacity < names.length) capacity *= 2;
-  const buckets = Array.from({ length: capacity }, (): string[] => []);
-  for (const name of names) {
-    const hash = javaStringHash(name);
-    buckets[(hash ^ (hash >>> 16)) & (capacity - 1)]?.push(name);
-  }
-  return buckets.flat();
 }
