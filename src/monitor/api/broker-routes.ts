@@ -19,6 +19,7 @@ const metricsPath = '/api/clusters/:alias/metrics';
 export const brokerRoutes: readonly Route[] = [
   { method: 'GET', path: '/api/clusters/:alias/brokers', access: 'tourist', handle: list },
   { method: 'GET', path: '/api/clusters/:alias/log-dirs', access: 'tourist', handle: logDirs },
+  { method: 'GET', path: '/api/clusters/:alias/zookeeper', access: 'tourist', handle: zookeeper },
   { method: 'GET', path: metricsPath, access: 'tourist', handle: metrics },
   { method: 'GET', path: `${metricsPath}/:kpi/history`, access: 'tourist', handle: history },
 ];
@@ -42,6 +43,13 @@ async function list(call: ApiCall): Promise<Response> {
 
 async function logDirs(call: ApiCall): Promise<Response> {
   return json(await readLogDirectories(adminOf(call).admin));
+}
+
+/** Returns only the servers. Znodes would show hidden topics. */
+async function zookeeper({ parameters, services }: ApiCall): Promise<Response> {
+  const reader = services.monitor.zookeeper(parameters['alias'] ?? '');
+  if (reader === undefined) throw new ApiError(404, 'this cluster does not use zk.list');
+  return json(await reader.servers());
 }
 
 function metrics({ parameters, services }: ApiCall): Response {

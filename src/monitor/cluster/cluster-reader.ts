@@ -18,6 +18,7 @@ import {
   describeClusterResponse,
 } from '../../protocol/schemas/60-describe-cluster.ts';
 import {
+  isElectedByZooKeeper,
   type NodeReport,
   nodeRowsMax,
   type PartitionReport,
@@ -28,8 +29,12 @@ import {
 import type { ClusterSample, MetadataSample } from './cluster-sample.ts';
 import { askOffsets, groupedBy, partitionsToAsk } from './offset-questions.ts';
 import { WatchedNode } from './watched-node.ts';
+import type { ZooKeeperReader } from './zookeeper-reader.ts';
 
-type DescribedQuorum = DescribeQuorumResponse['topics'][number]['partitions'][number];
+type DescribedQuorum = Pick<
+  DescribeQuorumResponse['topics'][number]['partitions'][number],
+  'leaderId' | 'leaderEpoch' | 'highWatermark' | 'currentVoters' | 'observers'
+>;
 type DescribedReplica = DescribedQuorum['currentVoters'][number];
 type AdvertisedBroker = MessageOf<typeof describeClusterResponse>['brokers'][number];
 
@@ -80,6 +85,8 @@ const controllerEndpoints = 2;
 
 /** Reads a cluster's state from those nodes that respond, over Kafka's protocol. */
 export class ClusterReader {
+  /** Set it for a cluster in ZooKeeper mode. Only ZooKeeper knows the controller's epoch. */
+  zookeeper: ZooKeeperReader | undefined;
   readonly #ports: ClientPorts;
   readonly #security: ConnectionSecurity;
   readonly #onLost: () => void;
@@ -142,7 +149,8 @@ export class ClusterReader {
     const { atMs, monotonicMs } = heard ?? this.#now();
     const leaderGoneAtMs = this.#leaderGoneAtMs;
     if (heard !== undefined) {
-      this.#leader = heard.node.kind === 'controller' ? heard.node : undefined;
+      const isDirect = heard.node.kind === 'controller' || isElectedByZooKeeper(heard.quorum);
+      this.#leader = isDirect ? heard.node : undefined;
       this.#leaderGoneAtMs = undefined;
     }
     const quorum = heard?.quorum;
@@ -201,6 +209,7 @@ export class ClusterReader {
    * controller's response tells which machine leads.
    */
   async #claimOf(node: WatchedNode): Promise<DescribedQuorum | undefined> {
+    if (node.versionOf(quorumCall) === undefined) return await this.#zooKeeperClaimOf(node);
     const answer = await node.ask(quorumCall, quorumQuestion);
     const quorum = answer?.topics[0]?.partitions[0];
     if (answer === undefined || quorum === undefined) return undefined;
@@ -212,6 +221,15 @@ export class ClusterReader {
       if (host !== undefined) this.#machines.set(nodeId, host);
     }
     return quorum;
+  }
+
+  /** Returns a quorum without voters if both the broker and ZooKeeper say that this broker is the controller. */
+  async #zooKeeperClaimOf(node: WatchedNode): Promise<DescribedQuorum | undefined> {
+    const leaderId = (await node.ask(fencedClusterCall, {}))?.controllerId ?? -1;
+    if (this.#brokers.get(leaderId) !== node) return undefined;
+    const leaderEpoch = await this.zookeeper?.epochOf(leaderId);
+    if (leaderEpoch === undefined) return undefined;
+    return { leaderId, leaderEpoch, highWatermark: -1, currentVoters: [], observers: [] };
   }
 
   #reportOf(quorum: DescribedQuorum, rivals: ReadonlyMap<number, number>): QuorumReport {
@@ -286,7 +304,7 @@ export class ClusterReader {
     const replicas = [...(quorum?.voters ?? []), ...(quorum?.observers ?? [])];
     const lagOf = ({ target }: WatchedNode): number => {
       const own = replicas.filter(({ machine }) => machine === target.machine);
-      const isLeader = own.some(({ nodeId }) => nodeId === quorum?.leaderId);
+      const isLeader = quorum !== undefined && this.machineOf(quorum.leaderId) === target.machine;
       if (isLeader) return -1;
       return Math.min(...own.map(({ lag }) => lag ?? unknownLag), unknownLag);
     };

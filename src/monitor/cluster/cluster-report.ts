@@ -1,3 +1,5 @@
+import type { ZooKeeperReport } from './zookeeper-report.ts';
+
 /** A cluster's state for the page: plain data of limited size, read over Kafka's protocol. */
 export interface ClusterReport {
   /** Wall-clock time of the sample. */
@@ -6,6 +8,8 @@ export interface ClusterReport {
   readonly clusterId: string | undefined;
   /** The quorum as the leader describes it. Undefined while no node responds as the leader. */
   readonly quorum: QuorumReport | undefined;
+  /** Undefined if no ZooKeeper runs. */
+  readonly zookeeper?: ZooKeeperReport | undefined;
   readonly brokers: readonly BrokerReport[];
   /** Undefined until the first broker has responded. */
   readonly partitions: PartitionsReport | undefined;
@@ -35,6 +39,11 @@ export interface QuorumReport {
   readonly observers: readonly ReplicaReport[];
   /** Nodes that still consider themselves the leader, with an older epoch. */
   readonly rivals: readonly { readonly nodeId: number; readonly epoch: number }[];
+}
+
+/** Returns whether the leader is the controller of a cluster in ZooKeeper mode. Such a cluster has no voters. */
+export function isElectedByZooKeeper(quorum: QuorumReport | undefined): boolean {
+  return quorum?.voters.length === 0;
 }
 
 export interface ReplicaReport {

@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { Admin } from '../../client/admin/admin.ts';
 import { startTestCluster, type TestCluster } from '../../testing/cluster.ts';
+import { startZooKeeperCluster } from '../../testing/zookeeper/virtual-ensemble.ts';
 import type { ClusterReport } from './cluster-report.ts';
 import { ClusterWatcher, viewOf } from './cluster-watcher.ts';
 
@@ -102,4 +103,27 @@ test('of ten thousand partitions the page gets counts and one page', () => {
     first: 250,
     rows: 50,
   });
+});
+
+test('with ZooKeeper, a watcher shows sessions and measures the time without a controller', async () => {
+  const { cluster } = await startZooKeeperCluster();
+  const reports = watch(cluster);
+  const listeners = (id: number) => [
+    { machine: `worker${id}`, port: 9_092 },
+    { machine: `zk${id}`, port: 2_181 },
+  ];
+  watcher?.order({ targets: [1, 2, 3].flatMap(listeners) });
+  await cluster.scheduler.advance(3_000);
+  expect(reports.at(-1)?.quorum).toMatchObject({ leaderId: 1, epoch: 1, voters: [] });
+  expect(reports.at(-1)?.zookeeper?.sessions[0]).toMatchObject({
+    timeoutMs: 6_000,
+    ephemerals: ['/controller', '/brokers/ids/1'],
+  });
+  await cluster.crash(1);
+  await cluster.scheduler.advance(12_000);
+  const elected = reports
+    .flatMap(({ events }) => events)
+    .findLast((event) => event.kind === 'leader-elected');
+  expect(elected?.epoch).toBe(2);
+  expect(elected?.afterMs).toBeGreaterThan(4_000);
 });

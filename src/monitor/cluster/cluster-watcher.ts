@@ -14,6 +14,7 @@ import {
 } from './cluster-report.ts';
 import type { ClusterSample, MetadataSample } from './cluster-sample.ts';
 import { ClusterTimeline } from './cluster-timeline.ts';
+import { WatchedEnsemble } from './watched-ensemble.ts';
 
 const sampleEveryMs = 500;
 /**
@@ -35,6 +36,7 @@ export class ClusterWatcher implements Disposable {
   readonly #ports: ClientPorts;
   readonly #onReport: (report: ClusterReport) => void;
   readonly #reader: ClusterReader;
+  readonly #ensemble: WatchedEnsemble;
   readonly #timeline = new ClusterTimeline();
   readonly #disposables = new DisposableStore();
   #view: PartitionView = { filter: '', onlyProblems: false, first: 0 };
@@ -52,13 +54,15 @@ export class ClusterWatcher implements Disposable {
   constructor(ports: ClientPorts, onReport: (report: ClusterReport) => void) {
     this.#ports = ports;
     this.#onReport = onReport;
+    this.#ensemble = this.#disposables.add(new WatchedEnsemble(ports));
     this.#reader = this.#disposables.add(new ClusterReader(ports, () => this.#hurry()));
   }
 
   order({ targets, view, isPaused }: WatcherOrder): void {
     if (this.#disposables.isDisposed) return;
     if (targets !== undefined) {
-      this.#reader.setTargets(targets);
+      this.#reader.setTargets(this.#ensemble.takeTargets(targets));
+      this.#reader.zookeeper = this.#ensemble.reader;
       this.#nextFullMs = Number.NEGATIVE_INFINITY;
     }
     if (view !== undefined) this.#view = view;
@@ -123,6 +127,7 @@ export class ClusterWatcher implements Disposable {
       nodes: this.#reader.nodes,
       clusterId: metadata?.clusterId,
       quorum: sample.quorum,
+      zookeeper: this.#ensemble.poll(),
       brokers: this.#brokers(),
       partitions: metadata && viewOf(metadata, this.#view),
       isMetadataStale: this.#isMetadataStale,

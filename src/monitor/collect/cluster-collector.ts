@@ -9,6 +9,7 @@ import type { ClusterSample, MetadataSample } from '../cluster/cluster-sample.ts
 import { ClusterTimeline } from '../cluster/cluster-timeline.ts';
 import { askOffsets, groupedBy } from '../cluster/offset-questions.ts';
 import { WatchedNode } from '../cluster/watched-node.ts';
+import type { ZooKeeperReader } from '../cluster/zookeeper-reader.ts';
 import {
   type ClusterSnapshot,
   eventRowsMax,
@@ -25,6 +26,8 @@ import { askSizes } from './partition-sizes.ts';
 import { RateMeter } from './rate-meter.ts';
 
 export interface WatchedCluster {
+  /** Set if the brokers come from `zk.list`. */
+  readonly zookeeper?: ZooKeeperReader | undefined;
   readonly alias: string;
   readonly bootstrap: readonly SocketAddress[];
   readonly security: ConnectionSecurity;
@@ -81,6 +84,7 @@ export class ClusterCollector implements Disposable {
     this.#cluster = cluster;
     this.#onSnapshot = onSnapshot;
     this.#reader = new ClusterReader(ports, () => undefined, cluster.security);
+    this.#reader.zookeeper = cluster.zookeeper;
     this.#reader.setTargets(this.#targets());
     void this.#watch();
   }

@@ -12,6 +12,8 @@ export interface ClusterSnapshot {
   readonly advice?: string;
   readonly clusterId?: string | undefined;
   readonly quorum?: QuorumReport | undefined;
+  /** True if the brokers come from `zk.list`. */
+  readonly hasZooKeeper?: boolean;
   readonly brokers: readonly BrokerReport[];
   readonly partitions?: PartitionCounts | undefined;
   /** Records written to all topics except internal ones. */
@@ -34,7 +36,7 @@ export type ClusterState =
   | 'answering'
   /** A broker has responded before, but none does now. The numbers are the last known ones. */
   | 'silent'
-  /** The configuration has only ZooKeeper's hosts. */
+  /** The configuration names no brokers, and ZooKeeper has not named any yet. */
   | 'unconfigured';
 
 export interface PartitionCounts {

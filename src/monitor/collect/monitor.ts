@@ -1,6 +1,8 @@
 import type { Disposable } from '../../base/disposable.ts';
+import { sleep } from '../../base/scheduler.ts';
 import { type ClientProperties, readCommonConfig } from '../../client/connection/client-config.ts';
 import { type ClientPorts, loggerOf } from '../../client/connection/client-ports.ts';
+import { ZooKeeperReader } from '../cluster/zookeeper-reader.ts';
 import type { ClusterConfig } from '../config/efak-config.ts';
 import type { Measurement } from '../store/metric-store.ts';
 import type { BrokerMetrics } from './broker-metrics.ts';
@@ -24,12 +26,15 @@ export type SnapshotListener = (snapshot: ClusterSnapshot) => void;
 /** Five minutes with one sample per second. */
 const trendPointsMax = 300;
 const trendGroupsMax = 8;
+const discoverEveryMs = 2000;
 
 interface Watched {
-  readonly client: ClientProperties | undefined;
+  /** Undefined until the brokers are known. */
+  client: ClientProperties | undefined;
+  readonly zookeeper: ZooKeeperReader | undefined;
   /** Created on demand. */
   admin: ClusterAdmin | undefined;
-  readonly collector: ClusterCollector | undefined;
+  collector: ClusterCollector | undefined;
   readonly scraper: MetricsScraper;
   latest: ClusterSnapshot;
   trend: TrendPoint[];
@@ -51,6 +56,7 @@ export interface MonitorOptions {
 export class Monitor implements Disposable {
   readonly #options: MonitorOptions;
   readonly #clusters = new Map<string, Watched>();
+  readonly #disposal = new AbortController();
 
   constructor(options: MonitorOptions) {
     this.#options = options;
@@ -71,6 +77,11 @@ export class Monitor implements Disposable {
 
   collector(alias: string): ClusterCollector | undefined {
     return this.#clusters.get(alias)?.collector;
+  }
+
+  /** Undefined unless the brokers come from `zk.list`. */
+  zookeeper(alias: string): ZooKeeperReader | undefined {
+    return this.#clusters.get(alias)?.zookeeper;
   }
 
   /** Returns what the brokers measure about themselves. Empty if `efak.metrics.urls` is not set. */
@@ -99,7 +110,9 @@ export class Monitor implements Disposable {
   }
 
   dispose(): void {
-    for (const { collector, scraper, admin } of this.#clusters.values()) {
+    this.#disposal.abort();
+    for (const { collector, scraper, admin, zookeeper } of this.#clusters.values()) {
+      zookeeper?.dispose();
       collector?.dispose();
       scraper.dispose();
       admin?.dispose();
@@ -107,7 +120,7 @@ export class Monitor implements Disposable {
   }
 
   #watch(cluster: ClusterConfig): void {
-    const { alias, client, hiddenTopics, metricsUrls } = cluster;
+    const { alias, client, zkList, metricsUrls } = cluster;
     const { ports } = this.#options;
     const latest: ClusterSnapshot = {
       alias,
@@ -120,46 +133,82 @@ export class Monitor implements Disposable {
       groups: [],
       events: [],
     };
-    const common = {
-      client,
+    const watched: Watched = {
+      client: undefined,
+      zookeeper: zkList && new ZooKeeperReader(ports, zkList),
       admin: undefined,
+      collector: undefined,
       scraper: new MetricsScraper(ports, metricsUrls),
       latest,
       trend: [],
-      listeners: new Set<SnapshotListener>(),
+      listeners: new Set(),
     };
-    const take = (snapshot: ClusterSnapshot) => this.#take(snapshot);
-    if (client === undefined) {
-      this.#clusters.set(alias, { ...common, collector: undefined });
-      void this.#advise(cluster);
-      return;
-    }
+    this.#clusters.set(alias, watched);
+    if (zkList !== undefined) void this.#discover(cluster, watched);
+    else if (client !== undefined) this.#collect(cluster, watched, client);
+  }
+
+  #collect(
+    { alias, hiddenTopics }: ClusterConfig,
+    watched: Watched,
+    client: ClientProperties,
+  ): void {
     const { bootstrapServers: bootstrap, security } = readCommonConfig(client, {
       clientId: 'efak',
     });
-    const watched = { alias, bootstrap, security, hiddenTopics };
-    const collector = new ClusterCollector(ports, watched, take);
-    this.#clusters.set(alias, { ...common, collector });
+    const cluster = { alias, bootstrap, security, hiddenTopics, zookeeper: watched.zookeeper };
+    watched.client = client;
+    watched.collector = new ClusterCollector(this.#options.ports, cluster, (snapshot) =>
+      this.#take(snapshot),
+    );
   }
 
-  /**
-   * For a cluster with only ZooKeeper's hosts in its configuration. If KRaft brokers run on those
-   * hosts, logs the line to add to the configuration and puts it in the snapshot.
-   */
-  async #advise({ alias, zkList }: ClusterConfig): Promise<void> {
+  /** Asks ZooKeeper for brokers until it has some. Prefers the listener that is named after the security protocol. */
+  async #discover(cluster: ClusterConfig, watched: Watched): Promise<void> {
     const { ports } = this.#options;
-    const servers = await findKraftBrokers(ports, zkList);
-    const watched = this.#clusters.get(alias);
-    if (watched === undefined || servers.length === 0) return;
-    const advice = `${alias}.efak.bootstrap.servers=${servers.join(',')}`;
-    const text = `${alias}: ${zkList.join(',')} runs KRaft brokers, which have no ZooKeeper. Add to conf/system-config.properties: ${advice}`;
-    loggerOf(ports).log('WARN', 'efak.Monitor', text);
-    this.#take({ ...watched.latest, advice });
+    const { signal } = this.#disposal;
+    const protocol = cluster.client?.['security.protocol'] ?? 'PLAINTEXT';
+    while (!signal.aborted) {
+      const servers = ((await watched.zookeeper?.brokers()) ?? [])
+        .flatMap((listeners) => listeners.get(protocol) ?? [...listeners.values()].slice(0, 1))
+        .map(({ host, port }) => `${host}:${port}`)
+        .join();
+      if (signal.aborted) return;
+      if (servers !== '') {
+        loggerOf(ports).log(
+          'INFO',
+          'efak.Monitor',
+          `${cluster.alias}: ZooKeeper names the brokers ${servers}`,
+        );
+        return this.#collect(cluster, watched, { ...cluster.client, 'bootstrap.servers': servers });
+      }
+      const advice = watched.latest.advice ?? (await this.#advise(cluster));
+      if (signal.aborted) return;
+      this.#take({
+        ...watched.latest,
+        atMs: ports.clock.nowMs(),
+        state: 'unconfigured',
+        ...(advice && { advice }),
+      });
+      await sleep(ports.scheduler, discoverEveryMs, signal);
+    }
   }
 
-  #take(snapshot: ClusterSnapshot): void {
-    const watched = this.#clusters.get(snapshot.alias);
+  /** If KRaft brokers run on the hosts of `zk.list`, logs and returns the line to add to the configuration. */
+  async #advise({ alias, zkList }: ClusterConfig): Promise<string | undefined> {
+    const { ports } = this.#options;
+    const servers = await findKraftBrokers(ports, zkList?.servers ?? []);
+    if (servers.length === 0) return undefined;
+    const advice = `${alias}.efak.bootstrap.servers=${servers.join(',')}`;
+    const text = `${alias}: the hosts of zk.list run KRaft brokers, which have no ZooKeeper. Add to conf/system-config.properties: ${advice}`;
+    loggerOf(ports).log('WARN', 'efak.Monitor', text);
+    return advice;
+  }
+
+  #take(taken: ClusterSnapshot): void {
+    const watched = this.#clusters.get(taken.alias);
     if (watched === undefined) return;
+    const snapshot = { ...taken, hasZooKeeper: watched.zookeeper !== undefined };
     watched.latest = snapshot;
     if (snapshot.state === 'answering') {
       const { atMs, recordsPerSecond } = snapshot;

@@ -21,7 +21,6 @@ test('two keys are enough for a KRaft cluster', () => {
         {
           alias: 'cluster1',
           client: { 'bootstrap.servers': 'worker1:9092,worker2:9092' },
-          zkList: [],
           hiddenTopics: [],
           metricsUrls: [],
         },
@@ -41,14 +40,14 @@ test('two keys are enough for a KRaft cluster', () => {
   });
 });
 
-test('with the ZooKeeper keys alone the line to add is named', () => {
+test('with the ZooKeeper keys alone the brokers come from ZooKeeper', () => {
   expect(
     textsOf({
       'efak.zk.cluster.alias': 'cluster1',
       'cluster1.zk.list': 'worker1:2181,worker2:2181/kafka',
     }),
   ).toEqual([
-    'WARN cluster1 has no brokers to ask; a KRaft cluster has no ZooKeeper. Add cluster1.efak.bootstrap.servers=worker1:9092,worker2:9092',
+    'INFO cluster1 gets its brokers from ZooKeeper at worker1:2181,worker2:2181/kafka. A KRaft cluster needs cluster1.efak.bootstrap.servers',
   ]);
 });
 
@@ -64,7 +63,7 @@ test('old spellings work, wrong ones are named with the nearest key, others are 
     'WARN kafka.eagle.webui.port is deprecated; write efak.webui.port',
     'WARN unknown key efak.webui.prot; did you mean efak.webui.port?',
     'WARN cluster2.zk.list is ignored: cluster2 is not in efak.kafka.cluster.alias',
-    'INFO ignored, because this EFAK uses no ZooKeeper, JMX or worknodes: efak.worknode.port',
+    'INFO ignored, because this EFAK uses no JMX, worknodes or ZooKeeper logins: efak.worknode.port',
   ]);
   const { config } = readEfakConfig({ ...kraft, 'kafka.eagle.webui.port': '8100' });
   expect(config?.webPort).toBe(8100);

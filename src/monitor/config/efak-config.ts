@@ -1,5 +1,6 @@
 import { type ClientProperties, readCommonConfig } from '../../client/connection/client-config.ts';
 import { ClientError } from '../../client/connection/client-errors.ts';
+import { type ConnectString, parseConnectString } from '../../zookeeper/client/connect-string.ts';
 import type { MailServer } from '../alerts/mail.ts';
 import { clusterKeys, nearestKey, programKeys } from './efak-keys.ts';
 
@@ -26,12 +27,12 @@ export interface EfakConfig {
 export interface ClusterConfig {
   readonly alias: string;
   /**
-   * The settings for Kafka clients: `bootstrap.servers`, and how to log in. Undefined if only
-   * `zk.list` is set.
+   * The settings for Kafka clients: `bootstrap.servers`, and how to log in. With `zkList`, it has no
+   * `bootstrap.servers`. Undefined if neither is set.
    */
   readonly client: ClientProperties | undefined;
-  /** Host and port, as in the configuration. */
-  readonly zkList: readonly string[];
+  /** The ZooKeeper that knows the brokers. Undefined if `efak.bootstrap.servers` names them. */
+  readonly zkList: ConnectString | undefined;
   readonly hiddenTopics: readonly string[];
   /** Where brokers serve their metrics as Prometheus text, such as `http://worker1:9404/metrics`. */
   readonly metricsUrls: readonly string[];
@@ -184,7 +185,7 @@ function checkKeys(keys: readonly string[], aliases: readonly string[], notes: C
     }
   }
   if (meaningless.length === 0) return;
-  const text = `ignored, because this EFAK uses no ZooKeeper, JMX or worknodes: ${meaningless.join(', ')}`;
+  const text = `ignored, because this EFAK uses no JMX, worknodes or ZooKeeper logins: ${meaningless.join(', ')}`;
   notes.push({ level: 'INFO', text });
 }
 
@@ -194,14 +195,17 @@ function readCluster(
   notes: ConfigNote[],
 ): ClusterConfig {
   const bootstrapServers = properties[`${alias}.efak.bootstrap.servers`] || undefined;
-  const zkList = wordsOf(properties[`${alias}.zk.list`]).map((host) => host.replace(/\/.*/, ''));
-  if (bootstrapServers === undefined) {
-    const hosts = zkList.map((host) => `${host.replace(/:\d+$/, '')}:9092`);
-    const servers = hosts.length === 0 ? 'host:9092' : hosts.join(',');
-    const text = `${alias} has no brokers to ask; a KRaft cluster has no ZooKeeper. Add ${alias}.efak.bootstrap.servers=${servers}`;
+  const zkText = properties[`${alias}.zk.list`] ?? '';
+  const zkList = bootstrapServers === undefined ? parseConnectString(zkText) : undefined;
+  const isKnown = bootstrapServers !== undefined || zkList !== undefined;
+  if (!isKnown) {
+    const text = `${alias} has no brokers to ask. Set ${alias}.efak.bootstrap.servers=host:9092, or ${alias}.zk.list=host:2181`;
     notes.push({ level: 'WARN', text });
+  } else if (zkList !== undefined) {
+    const text = `${alias} gets its brokers from ZooKeeper at ${zkText}. A KRaft cluster needs ${alias}.efak.bootstrap.servers`;
+    notes.push({ level: 'INFO', text });
   }
-  const client = readClient(properties, alias, notes);
+  const client = isKnown ? readClient(properties, alias, notes) : undefined;
   const hiddenTopics = wordsOf(properties[`${alias}.efak.blacklist.topics`]);
   const metricsUrls = readMetricsUrls(properties, alias, notes);
   return { alias, client, zkList, hiddenTopics, metricsUrls };
@@ -215,7 +219,6 @@ function readClient(
 ): ClientProperties | undefined {
   const read = (key: string) => properties[`${alias}.efak.${key}`] || undefined;
   const bootstrapServers = read('bootstrap.servers');
-  if (bootstrapServers === undefined) return undefined;
   const hasLogin = read('sasl.enable') === 'true';
   const hasTls =
     read('ssl.enable') === 'true' || (hasLogin && read('sasl.protocol') === 'SASL_SSL');
@@ -231,7 +234,10 @@ function readClient(
     ...(hasTls && tlsOf(properties, alias)),
   });
   try {
-    readCommonConfig(client, { clientId: 'efak' });
+    readCommonConfig(
+      { 'bootstrap.servers': 'from-zookeeper:9092', ...client },
+      { clientId: 'efak' },
+    );
     return client;
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;

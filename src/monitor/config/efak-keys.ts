@@ -1,7 +1,7 @@
 /** How a key from the `system-config.properties` of EFAK 3.0.2 is used. */
 export type KeyUse =
   | 'read'
-  /** The key is for ZooKeeper, JMX or the Java process, which do not exist here. */
+  /** The key is for a login to ZooKeeper, JMX or the Java process, which do not exist here. */
   | 'no-meaning';
 
 const read = 'read';

@@ -34,10 +34,22 @@ export function BrokersView({ snapshot }: { snapshot: ClusterSnapshot }) {
           ],
         }))}
       />
-      {quorum === undefined ? <p class="alert">{text.noLeader}</p> : <Quorum quorum={quorum} />}
+      {quorum === undefined || snapshot.hasZooKeeper ? (
+        <p class={quorum === undefined ? 'alert' : ''}>{controllerText(snapshot)}</p>
+      ) : (
+        <Quorum quorum={quorum} />
+      )}
       <MetricsSection alias={alias} atMs={atMs} />
     </>
   );
+}
+
+export function controllerText({ quorum, hasZooKeeper }: ClusterSnapshot): string {
+  if (quorum === undefined) return hasZooKeeper ? text.zkNoController : text.noLeader;
+  return fill(hasZooKeeper ? text.zkController : text.quorumLeads, {
+    node: quorum.leaderId,
+    epoch: quorum.epoch,
+  });
 }
 
 /** Shows the same as `kafka-metadata-quorum.sh describe --replication`. */

@@ -17,6 +17,7 @@ import { TopicView } from './topic-view.tsx';
 import { TopicsView } from './topics-view.tsx';
 import { TransactionsView } from './transactions-view.tsx';
 import { UsersView } from './users-view.tsx';
+import { ZooKeeperView } from './zookeeper-view.tsx';
 
 const trendPointsMax = 300;
 const views: readonly { readonly id: string; label: string; role?: 'administrator' }[] = [
@@ -25,6 +26,7 @@ const views: readonly { readonly id: string; label: string; role?: 'administrato
   { id: 'groups', label: text.groups },
   { id: 'transactions', label: text.transactions },
   { id: 'brokers', label: text.brokers },
+  { id: 'zookeeper', label: 'ZooKeeper' },
   { id: 'log-dirs', label: text.logDirs },
   { id: 'alerts', label: text.alerts },
   { id: 'security', label: text.security, role: 'administrator' },
@@ -75,6 +77,7 @@ export function Cluster({ session: { clusters, username } }: { session: Session 
         <nav aria-label={text.views}>
           {views
             .filter(({ role }) => role === undefined || can(role))
+            .filter(({ id }) => id !== 'zookeeper' || snapshot.value?.hasZooKeeper)
             .map(({ id, label }) => (
               <Link
                 key={id}
@@ -118,6 +121,7 @@ interface ViewProps {
 
 function View({ alias, view, name, snapshot, trend }: ViewProps) {
   if (view === 'users') return <UsersView />;
+  if (view === 'zookeeper') return <ZooKeeperView alias={alias} tick={snapshot.atMs} />;
   if (snapshot.state === 'unconfigured') return null;
   if (view === 'topics') {
     if (name !== '')

@@ -1,5 +1,6 @@
 import type { ClusterSnapshot } from '../collect/cluster-snapshot.ts';
 import type { TrendPoint } from '../collect/monitor.ts';
+import { controllerText } from './brokers-view.tsx';
 import { Chart } from './chart.tsx';
 import { groupCells } from './groups-view.tsx';
 import { Link } from './link.tsx';
@@ -43,7 +44,8 @@ export function Overview({ snapshot, trend }: Props) {
   );
 }
 
-function Health({ snapshot: { brokers, partitions, quorum } }: { snapshot: ClusterSnapshot }) {
+function Health({ snapshot }: { snapshot: ClusterSnapshot }) {
+  const { brokers, partitions, quorum } = snapshot;
   const active = brokers.filter(({ state }) => state === 'active').length;
   const isTroubled =
     partitions !== undefined && 0 < partitions.underReplicated + partitions.offline;
@@ -61,11 +63,7 @@ function Health({ snapshot: { brokers, partitions, quorum } }: { snapshot: Clust
           })}
         </li>
       )}
-      <li class={quorum === undefined ? 'alert' : ''}>
-        {quorum === undefined
-          ? text.noLeader
-          : fill(text.quorumLeads, { node: quorum.leaderId, epoch: quorum.epoch })}
-      </li>
+      <li class={quorum === undefined ? 'alert' : ''}>{controllerText(snapshot)}</li>
     </ul>
   );
 }
@@ -121,8 +119,9 @@ function Topics({ snapshot: { alias, topics } }: { snapshot: ClusterSnapshot }) 
   );
 }
 
-function Brokers({ snapshot: { brokers, quorum } }: { snapshot: ClusterSnapshot }) {
+function Brokers({ snapshot: { brokers, quorum, hasZooKeeper } }: { snapshot: ClusterSnapshot }) {
   const roleOf = (nodeId: number) => {
+    if (hasZooKeeper) return quorum?.leaderId === nodeId ? '★' : '–';
     if (quorum?.leaderId === nodeId) return text.leader;
     if (quorum?.voters.some((voter) => voter.nodeId === nodeId)) return text.follower;
     return quorum === undefined ? text.unknown : text.observer;
@@ -134,11 +133,22 @@ function Brokers({ snapshot: { brokers, quorum } }: { snapshot: ClusterSnapshot 
     <Table
       title={text.brokers}
       empty=""
-      columns={[text.broker, text.address, text.state, text.role, text.behind]}
+      columns={[
+        text.broker,
+        text.address,
+        text.state,
+        ...(hasZooKeeper ? ['Controller'] : [text.role, text.behind]),
+      ]}
       rows={brokers.map(({ nodeId, host, port, state }) => ({
         key: String(nodeId),
         isAlert: state !== 'active',
-        cells: [nodeId, `${host}:${port}`, state, roleOf(nodeId), shownNumber(lagOf(nodeId))],
+        cells: [
+          nodeId,
+          `${host}:${port}`,
+          state,
+          roleOf(nodeId),
+          ...(hasZooKeeper ? [] : [shownNumber(lagOf(nodeId))]),
+        ],
       }))}
     />
   );

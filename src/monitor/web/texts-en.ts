@@ -16,7 +16,12 @@ export const textsEn = {
   connecting: 'No broker of {cluster} has responded yet. EFAK keeps trying.',
   silent: 'No broker responds. This is the last known state, from {time}.',
   unconfigured:
-    '{cluster} has only a ZooKeeper address, but a KRaft cluster has no ZooKeeper. Add its brokers to conf/system-config.properties and restart EFAK.',
+    'No broker of {cluster} is known. With zk.list, start ZooKeeper and Kafka. For a KRaft cluster, add its brokers to conf/system-config.properties and restart EFAK.',
+  zkController: 'Broker {node} is the controller, epoch {epoch}',
+  zkNoController: 'No controller responds',
+  zkSilent: 'down, or without a quorum',
+  zkWhitelist:
+    'No server responds to this word. Check 4lw.commands.whitelist in zookeeper.properties.',
   advice: 'KRaft brokers run on these hosts. Add this line:',
   disconnected: 'The connection to EFAK is lost. Trying again.',
   brokersActive: '{active} of {all} brokers active',

@@ -17,7 +17,11 @@ export const textsZh: Texts = {
   connecting: '{cluster} 的 broker 还没有响应，EFAK 会继续尝试。',
   silent: '没有 broker 响应。以下是 {time} 最后一次看到的状态。',
   unconfigured:
-    '{cluster} 只配置了 ZooKeeper 地址，而 KRaft 集群没有 ZooKeeper。请在 conf/system-config.properties 中写明 broker 地址，然后重启 EFAK。',
+    '还不知道 {cluster} 的任何 broker。如果使用 zk.list，请先启动 ZooKeeper 和 Kafka。如果是 KRaft 集群，请在 conf/system-config.properties 中写明 broker 地址，然后重启 EFAK。',
+  zkController: 'broker {node} 是 controller，epoch {epoch}',
+  zkNoController: '没有 controller 响应',
+  zkSilent: '已停止，或者没有 quorum',
+  zkWhitelist: '没有服务器响应这个命令。请检查 zookeeper.properties 中的 4lw.commands.whitelist。',
   advice: '这些主机上运行着 KRaft broker。请添加这一行：',
   disconnected: '页面与 EFAK 的连接已断开，正在重试。',
   brokersActive: '{all} 个 broker 中 {active} 个可用',

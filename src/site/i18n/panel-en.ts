@@ -11,6 +11,18 @@ export const panelEn = {
   noLeader:
     'No controller has responded as the leader for {duration}. Without a leader, the metadata cannot change. Which node will lead next is not known yet.',
   leads: 'Node {node} leads the quorum, epoch {epoch}',
+  controls: 'Broker {node} is the controller, epoch {epoch}. ZooKeeper has elected it.',
+  onlyZooKeeper: 'ZooKeeper is running. No Kafka broker has started yet.',
+  notServing: 'no quorum',
+  sessions: 'Sessions',
+  session: 'Session',
+  sessionTimeout: 'Timeout',
+  ephemerals: 'Ephemeral znodes',
+  znodes: 'Znodes',
+  znodePath: 'Path',
+  znodeData: 'Data',
+  znodesNote:
+    'The first znodes of the controller, the brokers and the topics. zookeeper-shell.sh shows all of them.',
   rivals: 'node {node} still considers itself the leader of epoch {epoch}',
   brokersActive: '{active} of {all} brokers active',
   partitionsFine: '{count} partitions, all in sync',

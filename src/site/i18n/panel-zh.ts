@@ -10,6 +10,18 @@ export const panelZh: PanelTexts = {
   noLeader:
     '已有 {duration} 没有 controller 以 leader 身份响应。没有 leader，元数据就无法更改；哪个节点会成为下一个 leader，现在还不知道。',
   leads: '节点 {node} 是 quorum 的 leader，epoch {epoch}',
+  controls: 'broker {node} 是 controller，epoch {epoch}，由 ZooKeeper 选出。',
+  onlyZooKeeper: 'ZooKeeper 正在运行，还没有启动 Kafka broker。',
+  notServing: '没有 quorum',
+  sessions: '会话',
+  session: '会话',
+  sessionTimeout: '超时',
+  ephemerals: '临时 znode',
+  znodes: 'Znode',
+  znodePath: '路径',
+  znodeData: '数据',
+  znodesNote:
+    '这里只列出 controller、broker 和主题的前几个 znode。用 zookeeper-shell.sh 可以看到全部。',
   rivals: '节点 {node} 仍以为自己是 epoch {epoch} 的 leader',
   brokersActive: '{all} 个 broker 中 {active} 个可用',
   partitionsFine: '{count} 个分区全部同步',

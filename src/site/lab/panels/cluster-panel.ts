@@ -12,6 +12,7 @@ import { MachineCards } from './machine-cards.ts';
 import { networkForm } from './network-form.ts';
 import { PartitionList } from './partition-list.ts';
 import { TimelineView } from './timeline-view.ts';
+import { ZooKeeperTables } from './zookeeper-tables.ts';
 
 /**
  * Shows the cluster as its nodes report it over Kafka's protocol, with buttons to stop machines and
@@ -27,6 +28,7 @@ export class ClusterPanel implements LabView {
   readonly #cards: MachineCards;
   readonly #typed = element('p', { class: 'typed', role: 'status' });
   readonly #quorum: QuorumTable;
+  readonly #zookeeper: ZooKeeperTables;
   readonly #brokers: BrokerTable;
   readonly #partitions: PartitionList;
   readonly #timeline: TimelineView;
@@ -43,6 +45,7 @@ export class ClusterPanel implements LabView {
     this.#summary = new ClusterSummary(text);
     this.#cards = new MachineCards(sandbox.machines, text, actions);
     this.#quorum = new QuorumTable(text);
+    this.#zookeeper = new ZooKeeperTables(text);
     this.#brokers = new BrokerTable(text);
     this.#partitions = new PartitionList(text, (view) => this.#watch.setView(view));
     this.#timeline = new TimelineView(text);
@@ -72,6 +75,7 @@ export class ClusterPanel implements LabView {
     const form = hasPeers ? [networkForm(this.#sandbox.machines, this.#text, actions)] : [];
     const tables = element('div', { class: 'cluster-tables' }, [
       this.#quorum.element,
+      this.#zookeeper.element,
       this.#partitions.element,
       this.#brokers.element,
     ]);
@@ -88,6 +92,8 @@ export class ClusterPanel implements LabView {
     this.#summary.show(report);
     this.#cards.showReport(report);
     this.#quorum.show(report.quorum);
+    this.#quorum.element.hidden = report.zookeeper !== undefined && !report.quorum?.voters.length;
+    this.#zookeeper.show(report.zookeeper);
     this.#brokers.show(report.brokers, report.isMetadataStale);
     this.#partitions.show(report.partitions, report.isMetadataStale);
     this.#timeline.addEvents(report.events);

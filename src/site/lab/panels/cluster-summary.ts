@@ -2,6 +2,7 @@ import {
   askedPartitionsMax,
   type ClusterEvent,
   type ClusterReport,
+  isElectedByZooKeeper,
   type WritesReport,
 } from '../../../monitor/cluster/cluster-report.ts';
 import type { PanelTexts } from '../../i18n/panel-en.ts';
@@ -82,10 +83,13 @@ export class ClusterSummary {
     return this.#lastAnswerAtMs !== undefined;
   }
 
-  #quorumText({ nodes, quorum, atMs }: ClusterReport, isAnswered: boolean): string {
+  #quorumText({ nodes, quorum, zookeeper, atMs }: ClusterReport, isAnswered: boolean): string {
     const text = this.#text;
     if (quorum !== undefined) {
-      const leads = fill(text.leads, { node: quorum.leaderId, epoch: quorum.epoch });
+      const leads = fill(isElectedByZooKeeper(quorum) ? text.controls : text.leads, {
+        node: quorum.leaderId,
+        epoch: quorum.epoch,
+      });
       const rivals = quorum.rivals.map(({ nodeId, epoch }) =>
         fill(text.rivals, { node: nodeId, epoch }),
       );
@@ -98,6 +102,7 @@ export class ClusterSummary {
     if (this.#lastAnswerAtMs !== undefined) {
       return fill(text.nobodyAnswers, { time: clockText(this.#lastAnswerAtMs) });
     }
+    if (zookeeper !== undefined && nodes.length === 0) return text.onlyZooKeeper;
     return nodes.length === 0
       ? text.nothingListens
       : fill(text.connecting, { count: nodes.length });

@@ -105,14 +105,15 @@ class MachineCard {
     // A stopped process has no role, even if the cluster has not noticed yet.
     const isThere = this.#isRunning;
     const isSeen = isThere || broker?.state !== 'active';
+    const isLeader = isThere && nodeId !== undefined && nodeId === quorum?.leaderId;
     const parts = [
       ...(nodeId === undefined ? [] : [`${text.node} ${nodeId}`]),
       ...(voter === undefined || !isThere ? [] : [voterRole]),
       ...(voter === undefined && observer !== undefined && isThere ? [text.isObserver] : []),
+      ...(voter === undefined && isLeader ? ['controller'] : []),
       ...(broker === undefined || !isSeen ? [] : [`${text.isBroker} ${text[broker.state]}`]),
     ];
     setText(this.#roles, parts.join(' · '));
-    const isLeader = isThere && voter !== undefined && voter.nodeId === quorum?.leaderId;
     this.element.toggleAttribute('data-leader', isLeader);
   }
 
