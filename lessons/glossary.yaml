@@ -54,3 +54,6 @@ changelog:
 state-store:
   en: {terms: [state store], text: 'The table in which a stream processor remembers something, for example its counts.'}
   zh: {terms: [状态存储], text: '流处理程序用来记住东西的表，例如计数。'}
+znode:
+  en: {terms: [znode], text: 'An entry in ZooKeeper’s tree. It has a path, a little data, and may have children.'}
+  zh: {terms: [znode], text: 'ZooKeeper 树中的一个条目，有路径和少量数据，还可以有子节点。'}

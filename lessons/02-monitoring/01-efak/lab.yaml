@@ -31,10 +31,10 @@ steps:
     checks:
       alias:
         file: /app/kafka/eagle/efak-web-3.0.2/conf/system-config.properties
-        expect: {match: '^efak\.kafka\.cluster\.alias *= *cluster1'}
+        expect: {match: '^efak\.(kafka|zk)\.cluster\.alias *= *cluster1'}
       brokers:
-        file: /app/kafka/eagle/efak-web-3.0.2/conf/system-config.properties
-        expect: {match: '^cluster1\.efak\.bootstrap\.servers *=.*worker[123]:9092'}
+        exec: keys=efak.bootstrap.servers; jps | grep -q QuorumPeerMain && keys="$keys|zk.list"; grep -E "^cluster1.($keys) *=" /app/kafka/eagle/efak-web-3.0.2/conf/system-config.properties
+        expect: {match: 'servers *=.*worker[123]:9092|list *=.*worker[123]:2181'}
       sqlite:
         file: /app/kafka/eagle/efak-web-3.0.2/conf/system-config.properties
         expect: {match: '^efak\.url *= *jdbc:sqlite:'}

@@ -8,7 +8,10 @@ export class Daemons {
   add(machine: string, daemon: Daemon, isRunning: (pid: number) => boolean): void {
     const known = this.#byMachine.get(machine) ?? [];
     const isAnyRunning = known.some(({ pid }) => isRunning(pid));
-    const others = known.filter(({ request }) => request !== daemon.request);
+    const command = daemon.request.command.join(' ');
+    const others = known.filter(
+      ({ pid, request }) => isRunning(pid) || request.command.join(' ') !== command,
+    );
     this.set(machine, isAnyRunning ? [...others, daemon] : [daemon]);
   }
 
