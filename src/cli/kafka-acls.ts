@@ -53,7 +53,7 @@ function onError(error: unknown, call: ErrorCall): ExitCode {
 function checkArguments({ options, usage }: JoptCall): void {
   if (!options.has('bootstrap-server')) {
     usage.require(options, 'authorizer-properties');
-    usage.exit('This tool needs --bootstrap-server, because there is no ZooKeeper');
+    usage.exit('This tool needs --bootstrap-server, because it does not write to ZooKeeper');
   }
   if (options.has('authorizer')) {
     usage.exit('Only one of --bootstrap-server or --authorizer must be specified');

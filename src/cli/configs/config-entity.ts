@@ -41,9 +41,12 @@ export function readTarget(options: JoptOptionSet): ConfigTarget {
   if (typeName === undefined) throw invalid('At least one entity type must be specified');
   const hasTarget = ['bootstrap-server', 'bootstrap-controller'].some((name) => options.has(name));
   if (!hasTarget) {
-    const kind = options.has('zookeeper') ? '' : undefined;
+    const isOfZooKeeper = ['users', 'brokers'].includes(typeName);
+    if (isOfZooKeeper && options.has('zookeeper')) {
+      throw invalid('This tool needs --bootstrap-server, because it does not write to ZooKeeper');
+    }
     throw invalid(
-      kind === undefined && ['users', 'brokers'].includes(typeName)
+      isOfZooKeeper
         ? 'One of the required --bootstrap-server, --boostrap-controller, or --zookeeper arguments must be specified'
         : `Invalid entity type ${typeName}, the entity type must be one of users, brokers with a --zookeeper argument`,
     );
