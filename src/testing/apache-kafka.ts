@@ -33,6 +33,8 @@ const performanceOptions = [
   ...['-XX:InitiatingHeapOccupancyPercent=35', '-XX:+ExplicitGCInvokesConcurrent'],
   ...['-XX:MaxInlineLevel=15', '-Djava.awt.headless=true'],
 ];
+/** A test runs many short programs. They end sooner without the optimizing compiler. Benchmarks keep it. */
+const testOptions = process.env['VITEST'] === undefined ? [] : ['-XX:TieredStopAtLevel=1'];
 const toolHeap = '-Xmx512M';
 
 interface RunOptions {
@@ -128,7 +130,7 @@ export function fetchMavenJars(pomPath: string, folder: string): string | undefi
 
 function javaArgs(release: Release, log4j = 'log4j.properties'): string[] {
   const classPath = ['-cp', join(release.libs, '*')];
-  return [...performanceOptions, ...classPath, ...release.logOptions(log4j)];
+  return [...performanceOptions, ...testOptions, ...classPath, ...release.logOptions(log4j)];
 }
 
 function runJava(
