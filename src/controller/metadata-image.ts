@@ -31,7 +31,6 @@ export interface MetadataImage {
   readonly clientQuotas: ReadonlyMap<string, ClientQuotaImage>;
   /** The first producer id that is not assigned to a broker yet. */
   readonly nextProducerId: number;
-  /** Stored so that snapshots are complete. No authorizer uses them yet. */
   readonly acls: ReadonlyMap<Uuid, AccessControlEntryRecord>;
   readonly scramCredentials: ReadonlyMap<string, UserScramCredentialRecord>;
   readonly delegationTokens: ReadonlyMap<string, DelegationTokenRecord>;
