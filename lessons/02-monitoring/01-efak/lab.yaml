@@ -91,6 +91,8 @@ steps:
       billing:
         committed: {group: billing, topic: orders, atLeast: 40000}
         withinMs: 10000
+    mistakes:
+      audit: {committed: {group: audit, topic: orders, atLeast: 1}}
     solution:
       - run: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic orders --group audit --from-beginning --timeout-ms 8000 > /dev/null
         timeoutMs: 60000

@@ -111,6 +111,8 @@ steps:
         exec: "kafka-topics.sh --bootstrap-server worker1:9094,worker3:9094 --describe --topic orders | grep -cE 'Replicas: 1[13],1[13]\\b.*Isr: 1[13],1[13]\\b'"
         expect: {sum: ^(\d+), atLeast: 6}
         withinMs: 30000
+    mistakes:
+      moved: {topic: {name: orders, replicationFactor: 2}}
     solution:
       - seq 0 5 | awk 'BEGIN { printf "{\"version\":1,\"partitions\":[" } { printf "%s{\"topic\":\"orders\",\"partition\":%d,\"replicas\":[%s]}", sep, $1, $1 % 2 ? "11,13":"13,11"; sep="," } END { print "]}" }' > ~/without-12.json
       - kafka-reassign-partitions.sh --bootstrap-server worker1:9094,worker3:9094 --execute --reassignment-json-file ~/without-12.json

@@ -45,6 +45,8 @@ steps:
     checks:
       busy:
         contents: {topic: busy-visitors, match: '^ann\t.*[4-9]'}
+    mistakes:
+      busy: {contents: {topic: busy-visitors, match: '^ann\t'}}
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic busy-visitors
       - "sed -i \"s/^const streams = /visits.groupByKey().count().toStream().mapValues((count) => count + ' pages').to('busy-visitors');\\n\\nconst streams = /; s/'application.id': 'visits'/'application.id': 'visits-2'/\" ~/visits/Visits.ts"

@@ -52,6 +52,8 @@ steps:
         exec: timeout 9 kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic frequent --from-beginning --consumer-property allow.auto.create.topics=false --timeout-ms 2000 --property print.key=true | awk '$2 + 0 < 3 {rare += 1} 3 <= $2 + 0 {frequent += 1} END {print frequent + 0 " frequent, " rare + 0 " rare"}'
         expect: {match: '^[1-9]\d* frequent, 0 rare$'}
         withinMs: 12000
+    mistakes:
+      frequent: {contents: {topic: frequent, match: '\t[12] times?$'}}
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic frequent
       - "sed -i \"s/  context.forward(/  if (3 <= value) context.forward(/; s/'reportTopic'/'frequent'/\" ~/wordcount/WordCountProcessor.ts"

@@ -50,6 +50,8 @@ steps:
         withinMs: 12000
       three:
         contents: {topic: receipts, match: '^\d\d:\d\d cake\t3 sold$'}
+    mistakes:
+      once: {records: {topic: receipts, atLeast: 2}}
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic receipts
       - "sed -i \"s/^  Duration,/  BufferConfig,\\n  Duration,/; s/^  StreamsBuilder,/  StreamsBuilder,\\n  Suppressed,/; s/^  \\.count()/  .count()\\n  .suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()))/; s/'sales-per-minute'/'receipts'/\" ~/sales/Sales.ts"

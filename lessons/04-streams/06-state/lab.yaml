@@ -54,6 +54,8 @@ steps:
       both:
         exec: kafka-consumer-groups.sh --bootstrap-server worker1:9092 --list | grep -vc ^console-consumer
         expect: {sum: '(\d+)', atLeast: 2}
+    mistakes:
+      again: {contents: {topic: recounted, match: '^red\t\d+ times$'}}
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic recounted --partitions 2
       - sed "s/'counter'/'counter-2'/; s/'colour-counts'/'recounted'/" ~/counter/Counter.ts > ~/counter/Again.ts

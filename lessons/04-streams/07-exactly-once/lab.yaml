@@ -49,5 +49,7 @@ steps:
       once:
         exec: '[ ~/bob.txt -nt /tmp/kraft-combined-logs/meta.properties ] && grep -o "[0-9]* euros" ~/bob.txt | tr "\n" ","'
         expect: {match: '^10 euros,20 euros,30 euros,$'}
+    mistakes:
+      once: {file: /home/learner/bob.txt, expect: {match: '(euros[\s\S]*){4}'}}
     solution:
       - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic balances --from-beginning --timeout-ms 3000 --isolation-level read_committed --property print.key=true | grep ^bob > ~/bob.txt

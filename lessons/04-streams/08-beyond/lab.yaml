@@ -30,6 +30,8 @@ steps:
         expect: {match: '^[1-9]\d* words, 0 short$'}
       still:
         contents: {topic: word-counts, match: '^elephant\t'}
+    mistakes:
+      only: {contents: {topic: long-words, match: '^\S{1,4}\t'}}
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic long-words
       - "sed -i \"s/^builder$/const counts = builder/; s/^  \\.to('word-counts');/;\\ncounts.to('word-counts');\\ncounts.filter((word) => 5 <= word.length).to('long-words');/\" ~/export/Export.ts"

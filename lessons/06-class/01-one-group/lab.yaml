@@ -50,6 +50,8 @@ steps:
       read:
         committed: {group: $ME-kitchen, topic: $ME-orders, atLeast: 20}
         withinMs: 6000
+    mistakes:
+      topic: {topic: {name: $ME-orders}}
     solution:
       - kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic $ME-orders --partitions 4 --replication-factor 3
       - seq 1 20 | kafka-console-producer.sh --bootstrap-server $CLUSTER --topic $ME-orders

@@ -57,6 +57,8 @@ steps:
         setting: {topic: $ME-load, name: retention.ms, value: '600000'}
       records:
         records: {topic: $ME-load, atLeast: 5000}
+    mistakes:
+      retention: {setting: {topic: $ME-load, name: retention.ms, value: '600'}}
     solution:
       - kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic $ME-load --partitions 3 --replication-factor 3
       - kafka-configs.sh --bootstrap-server $CLUSTER --alter --topic $ME-load --add-config retention.ms=600000

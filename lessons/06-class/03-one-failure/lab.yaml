@@ -72,6 +72,8 @@ steps:
         setting: {topic: $ME-wages, name: min.insync.replicas, value: '2'}
       records:
         records: {topic: $ME-wages, atLeast: 10}
+    mistakes:
+      acknowledged: {setting: {topic: $ME-wages, name: min.insync.replicas, value: '3'}}
     solution:
       - kafka-topics.sh --bootstrap-server $CLUSTER --create --if-not-exists --topic $ME-wages --partitions 1 --replication-factor 3
       - kafka-configs.sh --bootstrap-server $CLUSTER --alter --topic $ME-wages --add-config min.insync.replicas=2
