@@ -108,9 +108,9 @@ export class PreviewFrame {
 
 /**
  * Returns whether the server forbids inline scripts, as in a class. A `srcdoc` would inherit that. `preview.html` has a
- * policy of its own, but needs the server.
+ * policy of its own, but needs the server. So this returns false without a network.
  */
 async function isInlineForbidden(): Promise<boolean> {
-  const { headers } = await fetch(location.href, { method: 'HEAD' });
-  return headers.get('content-security-policy')?.includes('script-src') === true;
+  const response = await fetch(location.href, { method: 'HEAD' }).catch(() => undefined);
+  return response?.headers.get('content-security-policy')?.includes('script-src') === true;
 }
