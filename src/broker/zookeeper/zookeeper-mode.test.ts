@@ -1,4 +1,11 @@
 import { expect, test } from 'vitest';
+import { WatchedNode } from '../../monitor/cluster/watched-node.ts';
+import { errorCodeOf } from '../../protocol/error-codes.ts';
+import { envelopeRequest, envelopeResponse } from '../../protocol/schemas/58-envelope.ts';
+import {
+  brokerHeartbeatRequest,
+  brokerHeartbeatResponse,
+} from '../../protocol/schemas/63-broker-heartbeat.ts';
 import { TestCluster } from '../../testing/cluster.ts';
 import { runCommand, startRecordedCluster } from '../../testing/zookeeper/recorded-cluster.ts';
 import {
@@ -20,6 +27,7 @@ import {
   readZnode,
   transact,
 } from '../../zookeeper/client/znodes.ts';
+import { callOf } from '../metadata/channel/controller-calls.ts';
 import { ControllerWriter } from './controller-writer.ts';
 
 test('the znodes equal those of Apache Kafka after the same commands and failures', async () => {
@@ -137,4 +145,19 @@ test('a broker refuses to start without ZooKeeper, on the disk of another cluste
   await expect(cluster.start(1)).rejects.toThrow(
     'Invalid cluster.id in: /kafka-logs/meta.properties',
   );
+});
+
+test('a client without rights cannot use the APIs of the controller on the broker’s listener', async () => {
+  const properties = {
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+  };
+  const { cluster } = await startZooKeeperCluster({ nodes: 1, properties });
+  const node = new WatchedNode(cluster.client(), { machine: 'worker1', port: 9092 });
+  const refused = { errorCode: errorCodeOf('CLUSTER_AUTHORIZATION_FAILED') };
+  expect(await cluster.run(node.ask(callOf(envelopeRequest, envelopeResponse), {}))).toMatchObject(
+    refused,
+  );
+  expect(
+    await cluster.run(node.ask(callOf(brokerHeartbeatRequest, brokerHeartbeatResponse), {})),
+  ).toMatchObject(refused);
 });
