@@ -45,8 +45,10 @@ test.for([
 
 // Seed 1 found a bug: a broker that coordinated no group wrote a group's offsets to a partition
 // that does not exist. Seed 1480 found a transaction that did not time out, because the clock of
-// its first coordinator was ahead.
+// its first coordinator was ahead. In seed 4626, a new coordinator confirmed a partition from an
+// uncommitted record, and the commit left this partition out.
 test.for([
+  { seed: 4626, nodes: 3 },
   { seed: 1480, nodes: 3 },
   { seed: 1, nodes: 3 },
   { seed: 4, nodes: 5 },
