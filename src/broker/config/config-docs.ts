@@ -61,7 +61,12 @@ const brokerTexts: Readonly<Record<string, string>> = {
     'Whether a topic is created when a client asks for one that does not exist.',
   'auto.leader.rebalance.enable': 'Whether leadership goes back to preferred replicas by itself.',
   'broker.heartbeat.interval.ms': 'Time between two heartbeats of the broker to the controller.',
-  'broker.id': 'Former name of node.id.',
+  'broker.id': 'Id of a broker in ZooKeeper mode, and former name of node.id.',
+  'broker.id.generation.enable': 'Whether a broker without broker.id gets one from ZooKeeper.',
+  'reserved.broker.max.id': 'Ids that ZooKeeper assigns begin after this number.',
+  'zookeeper.connect': 'Addresses of the ZooKeeper servers, optionally followed by a path.',
+  'zookeeper.connection.timeout.ms': 'How long a starting broker waits for ZooKeeper.',
+  'zookeeper.session.timeout.ms': 'How long a broker may be silent before its znodes are deleted.',
   'broker.rack': 'Rack or zone of the broker. Replicas are spread over racks.',
   'broker.session.timeout.ms':
     'Time without a heartbeat after which the controller fences the broker.',

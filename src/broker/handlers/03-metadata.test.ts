@@ -11,7 +11,7 @@ test('a new topic is unknown until the broker has created its logs, because it w
     const context = {
       apiVersion: 12,
       client: { listenerName: 'PLAINTEXT' },
-      node: { replicas: it.replicas(1), controller: it, nodeId: 1, clusterId: 'c' },
+      node: { replicas: it.replicas(1), controller: it, nodeId: 1, clusterId: 'c', config: {} },
     } as unknown as RequestContext;
     const request = {
       topics: [{ name: labTopic, topicId: it.topicId }],
