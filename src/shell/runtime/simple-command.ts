@@ -5,7 +5,6 @@ import { statusOfReturn } from './control-flow.ts';
 import type { Environment } from './environment.ts';
 import { expandText, expandWords } from './expander.ts';
 import { waitInForeground } from './foreground-wait.ts';
-import { hintFor } from './hints.ts';
 import { runCommand, runProgram, runScript } from './process.ts';
 import { quoteForTrace } from './quoting.ts';
 import { applyRedirections } from './redirection.ts';
@@ -140,9 +139,10 @@ async function runExecutable(env: Environment, argv: readonly string[]): Promise
     env.reportProcess?.();
     const reason = name.includes('/') ? 'No such file or directory' : 'command not found';
     await env.complain(`${name}: ${reason}`);
-    await env.files.stderr.write(
-      await hintFor(name, async (other) => (await find(env, other)) !== undefined),
-    );
+    // The hints are loaded on demand. The error is clear without them, too.
+    const hints = await import('./hints.ts').catch(() => undefined);
+    const isThere = async (other: string) => (await find(env, other)) !== undefined;
+    await env.files.stderr.write((await hints?.hintFor(name, isThere)) ?? '');
     return 127;
   }
   // Without a network, or after an update of the site, the code of the command is missing.

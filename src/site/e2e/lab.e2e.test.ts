@@ -119,7 +119,7 @@ describe('what Start lab loads', () => {
     for (const url of loaded) {
       bytes += gzipSync(readFileSync(`dist${new URL(url).pathname}`)).length;
     }
-    process.stdout.write(`scripts and styles up to the prompt: ${Math.round(bytes / 1024)} KB\n`);
+    process.stdout.write(`scripts and styles up to the prompt: ${(bytes / 1024).toFixed(2)} KB\n`);
     expect(bytes).toBeLessThan(budgetBytes);
     await context.close();
   });
