@@ -2,7 +2,7 @@
 export function watchCurrentStep(onStep: (step: string) => void): void {
   const observer = new IntersectionObserver(
     (entries) => {
-      const entered = entries.find(({ isIntersecting }) => isIntersecting)?.target;
+      const entered = entries.findLast(({ isIntersecting }) => isIntersecting)?.target;
       if (entered !== undefined) onStep(entered.id);
     },
     { rootMargin: '-40% 0px -55%' },
