@@ -50,7 +50,8 @@ public class TransactionalCopy {
             try {
                 if (producer == null) recover();
                 copyOnce(consumer.poll(Duration.ofMillis(100)));
-            } catch (KafkaException error) {
+            } catch (KafkaException | IllegalStateException error) {
+                // After timeouts, the Java producer can stay in its state INITIALIZING and refuse to begin.
                 System.err.println(error);
                 // The outcome of the transaction is unknown. The next producer completes or aborts it.
                 if (producer != null) producer.close(Duration.ZERO);
