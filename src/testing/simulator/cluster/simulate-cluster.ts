@@ -90,6 +90,8 @@ class ClusterRun {
   async play(): Promise<void> {
     const world = this.#world;
     if (this.#ensemble === undefined) for (const node of world.nodes) await node.format();
+    // Without an await here, the story would depend on whether a promise or an event has called this.
+    else await world.scheduler.settle();
     for (const node of world.nodes) node.start();
     const isStarted = () => world.nodes.every(({ broker }) => broker !== undefined);
     if (!(await world.passUntil(START_WITHIN_MS, isStarted)))
