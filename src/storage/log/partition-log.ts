@@ -1,4 +1,5 @@
 import { assert } from '../../base/assert.ts';
+import { FileError } from '../../base/file-system.ts';
 import { writeEpochCheckpoint } from '../checkpoint-file.ts';
 import { LogProducers } from '../producers/log-producers.ts';
 import type { ProducerState } from '../producers/producer-state.ts';
@@ -364,6 +365,12 @@ export class PartitionLog {
       this.#highWatermark = Math.min(this.#highWatermark, logEndOffset);
       this.#logStartOffset = Math.min(this.#logStartOffset, logEndOffset);
       await this.#producers.reload(this.#logStartOffset);
+    } catch (cause) {
+      // The producers' state may still list removed batches, and their retries would count as duplicates. So the log
+      // directory must go offline, also if the disk is only full.
+      const error = new FileError('EIO', this.folder, 'The truncation has failed', { cause });
+      if (!this.#isClosed) this.#ctx.onStorageError(this.folder, error);
+      throw cause;
     } finally {
       this.#isTruncating = false;
     }
