@@ -52,6 +52,7 @@ export class PartitionLog {
   #highWatermark: number;
   #isClosed = false;
   #isTruncating = false;
+  #hasUnsavedEpochs = false;
 
   /** See `open`. */
   private constructor(ctx: LogContext, options: LogOpenOptions, loaded: LoadedLog) {
@@ -64,10 +65,7 @@ export class PartitionLog {
     this.#recent = ctx.recentAppends && new RecentAppends(ctx.recentAppends);
     this.#background = new SerialQueue((error) => ctx.onStorageError(this.folder, error));
     this.#local = new LocalLog(ctx, this.#background, { ...loaded, folder: options.folder });
-    const epochsPath = () => `${this.folder}/${leaderEpochCheckpointName}`;
-    this.epochs.saveBy((entries) =>
-      this.#background.add(() => writeEpochCheckpoint(ctx.files, epochsPath(), entries)),
-    );
+    this.epochs.saveBy((entries) => this.#background.add(() => this.#saveEpochs(entries)));
     const host = { ...ctx, local: this.#local, background: this.#background };
     this.#producers = new LogProducers(host, loaded.producers);
     const parts = { ctx, local: this.#local, producers: this.#producers, recent: this.#recent };
@@ -312,6 +310,7 @@ export class PartitionLog {
   /** Periodic work: writes index entries, removes deleted files and expires idle producers. */
   async tick(): Promise<void> {
     this.producers.expire(this.#ctx.clock.nowMs(), this.config.producerIdExpirationMs);
+    if (this.#hasUnsavedEpochs) this.#background.add(() => this.#saveEpochs());
     await this.#local.tick(this.config.fileDeleteDelayMs);
   }
 
@@ -321,6 +320,8 @@ export class PartitionLog {
     this.#isClosed = true;
     this.#producers.writeSnapshot();
     await this.#local.close();
+    // A full disk may have refused the epochs. After a clean shutdown, the next start trusts their file.
+    if (this.#hasUnsavedEpochs) await this.#saveEpochs();
   }
 
   /** Closes the files without writing, because the folder will be removed or cannot be written. */
@@ -374,6 +375,13 @@ export class PartitionLog {
     } finally {
       this.#isTruncating = false;
     }
+  }
+
+  async #saveEpochs(entries = this.epochs.entries): Promise<void> {
+    this.#hasUnsavedEpochs = true;
+    const path = `${this.folder}/${leaderEpochCheckpointName}`;
+    await writeEpochCheckpoint(this.#ctx.files, path, entries);
+    this.#hasUnsavedEpochs = false;
   }
 
   #lookup() {

@@ -63,7 +63,8 @@ test.for([
   },
 );
 
-test.for([0, 1, 2])('ZooKeeper mode, seed %i: every theorem holds', async (seed) => {
+// In seed 718, a full disk refused the leader epochs, and the next start truncated committed records.
+test.for([0, 1, 718])('ZooKeeper mode, seed %i: every theorem holds', async (seed) => {
   const result = await simulateZooKeeperMode({ seed, nodes: 3 });
   expect(result.finding, report(result)).toBeUndefined();
   expect(result.counts['acknowledged']).toBeGreaterThan(50);
