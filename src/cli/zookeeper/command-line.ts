@@ -1,6 +1,6 @@
 import { pathProblem } from '../../zookeeper/wire/znode-path.ts';
 
-/** A command of the shell cannot run. The shell prints the message and goes on. */
+/** Thrown for an invalid or unsupported command. The shell prints the message and reads the next line. */
 export class CommandError extends Error {
   override readonly name = 'CommandError';
 }
