@@ -101,7 +101,8 @@ test.each([false, true])(
       const bytes = below(4) === 0 ? null : value(`${step}`);
       const [fromMs, toMs] = [below(22) - 2, below(22) - 2];
       const answers = [memory, windows].map((store) => {
-        const found = hasDuplicates ? [] : [store.keyAt(base, toMs), store.keyAt(base, timeMs)];
+        const times = hasDuplicates ? [] : [Math.max(0, toMs), timeMs];
+        const found = times.map((atMs) => store.get(store.keyOf(base, atMs)));
         store.put(key, bytes);
         if (step % 70 === 0) store.expire(fromMs);
         // A range query moves windows into memory, so that most steps go without one.
@@ -126,7 +127,7 @@ test('the lookup of an old window reads no later ones', () => {
   for (let timeMs = 0; timeMs < 100; timeMs++) windows.put(`a${timeToBinary(timeMs)}`, value('1'));
   disk.save(() => 100, true);
   const [get, keys] = [vi.spyOn(bytes, 'get'), vi.spyOn(bytes, 'keys')];
-  expect(windows.keyAt('a', 3)).toBe(`a${timeToBinary(3)}`);
+  expect(windows.get(windows.keyOf('a', 3))).toEqual(value('1'));
   expect([get.mock.calls.length, keys.mock.calls.length]).toEqual([1, 0]);
   disk.close();
 });

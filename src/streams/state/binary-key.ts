@@ -41,6 +41,13 @@ export function timeAt(key: BinaryKey, at: number): number {
   return time;
 }
 
+/** Reads the rest of a key as one number. */
+export function numberFrom(key: BinaryKey, at: number): number {
+  let number = 0;
+  for (let i = at; i < key.length; i++) number = number * 256 + key.charCodeAt(i);
+  return number;
+}
+
 /** Returns the first key after all keys with this prefix. Null if there is none. */
 export function afterPrefix(prefix: BinaryKey): BinaryKey | null {
   const head = prefix.replace(/\xff+$/, '');

@@ -59,13 +59,12 @@ export class DiskWindows implements WindowedBytes {
     if (this.#isFull) this.#forget();
   }
 
-  keyAt(base: BinaryKey, timeMs: number): BinaryKey | undefined {
-    if (timeMs < 0) return undefined;
+  keyOf(base: BinaryKey, timeMs: number): BinaryKey {
     if (this.#last.base !== base || this.#last.timeMs !== timeMs) {
       const suffix = timeToBinary(timeMs).padEnd(this.#suffixLength, '\0');
       this.#last = { base, timeMs, key: base + suffix, diskKey: prefixOf(base) + suffix };
     }
-    return this.#disk.get(this.#last.diskKey) === null ? undefined : this.#last.key;
+    return this.#last.key;
   }
 
   between(base: BinaryKey, fromMs: number, toMs: number): readonly WindowedEntry[] {

@@ -22,7 +22,6 @@ export interface WindowStoreOptions<K, V> extends WindowedStoreOptions<K, V> {
 
 /** Keys end with the window's start (8 bytes) and a sequence number for duplicates (4 bytes). */
 const suffixLength = 12;
-const noSequence = '\0\0\0\0';
 
 /** A window store, in memory or on disk. */
 export class LocalWindowStore<K, V> extends WindowedStore<K, V> implements WindowStore<K, V> {
@@ -109,9 +108,9 @@ export class LocalWindowStore<K, V> extends WindowedStore<K, V> implements Windo
 
   #valueAt(key: K, startMs: number): V | null {
     const serdes = this.serdes();
-    if (this.#options.retainsDuplicates || startMs < this.#from(startMs, true)) return null;
-    const stored = this.entries.keyAt(serdes.binaryKey(key), startMs);
-    return stored === undefined ? null : serdes.value(this.entries.get(stored));
+    if (this.#options.retainsDuplicates || startMs < Math.max(0, this.#from(startMs, true)))
+      return null;
+    return serdes.value(this.entries.get(this.entries.keyOf(serdes.binaryKey(key), startMs)));
   }
 
   #find(query: KeysAndTimes<K>): readonly WindowedEntry[] {
@@ -133,9 +132,7 @@ export class LocalWindowStore<K, V> extends WindowedStore<K, V> implements Windo
 
   /** Returns the key of the stored entry, or of a new one. */
   #keyOf(base: BinaryKey, startMs: number): BinaryKey {
-    if (!this.#options.retainsDuplicates) {
-      return this.entries.keyAt(base, startMs) ?? base + timeToBinary(startMs) + noSequence;
-    }
+    if (!this.#options.retainsDuplicates) return this.entries.keyOf(base, Math.max(0, startMs));
     // With duplicates, null adds an entry without a value. It cannot delete one, because there may
     // be several.
     for (;;) {

@@ -1,24 +1,39 @@
-import { type BinaryKey, timeAt } from './binary-key.ts';
+import { type BinaryKey, numberFrom, timeAt, timeToBinary } from './binary-key.ts';
 import type { WindowedBytes, WindowedEntry } from './bytes-memory.ts';
 import { ValueSlab } from './value-slab.ts';
 
-/** The entries of one key, sorted. Entry `i` is `keys[i]`, `times[i]` and `slots[i]`. */
-interface Group {
-  /** The whole keys, with their suffixes. */
-  readonly keys: BinaryKey[];
-  /** Numbers are faster to search than keys. */
-  readonly times: number[];
-  /** The places of the values in the slab. */
-  readonly slots: number[];
+/**
+ * The entries of one base, sorted, with three numbers each. Millions of keys as strings would take
+ * several times the memory, and slow down every garbage collection.
+ */
+type Group = number[];
+
+/** The places of an entry's numbers. `rest` is what follows the time in the key. `slot` has the value. */
+const Field = { time: 0, rest: 1, slot: 2 } as const;
+const fieldCount = 3;
+const timeLength = 8;
+
+/** Where an entry is or belongs. */
+interface Place {
+  readonly key: BinaryKey;
+  readonly base: BinaryKey;
+  readonly timeMs: number;
+  readonly rest: number;
+  readonly group: Group;
+  readonly at: number;
 }
+
+const nowhere: Place = { key: '', base: '', timeMs: Number.NaN, rest: 0, group: [], at: 0 };
 
 /** Windows or sessions in memory. They are grouped by key and sorted by time. */
 export class MemoryWindows implements WindowedBytes {
   readonly #suffixLength: number;
   readonly #byBase = new Map<BinaryKey, Group>();
   #values = new ValueSlab();
-  /** The place of the last key. An aggregation first reads an entry and then replaces it. */
-  #last: { key: BinaryKey; base: BinaryKey; group: Group; index: number } = nowhere();
+  /** An aggregation first reads an entry and then replaces it. */
+  #last = nowhere;
+  /** Many records in a row have the same window. */
+  #lastWindow = { timeMs: Number.NaN, suffix: '' };
 
   /** The number of entries. */
   size = 0;
@@ -31,48 +46,42 @@ export class MemoryWindows implements WindowedBytes {
     return this.#values.sizeBytes;
   }
 
-  keyAt(base: BinaryKey, timeMs: number): BinaryKey | undefined {
+  keyOf(base: BinaryKey, timeMs: number): BinaryKey {
     const last = this.#last;
-    if (last.base === base && last.group.times[last.index] === timeMs) {
-      return last.group.keys[last.index];
-    }
-    const group = this.#byBase.get(base);
-    if (group === undefined) return undefined;
-    const index = placeOf(group, timeMs, '');
-    const key = group.times[index] === timeMs ? group.keys[index] : undefined;
-    if (key !== undefined) this.#last = { key, base, group, index };
-    return key;
+    if (last.timeMs === timeMs && last.base === base && last.rest === 0) return last.key;
+    if (this.#lastWindow.timeMs !== timeMs)
+      this.#lastWindow = { timeMs, suffix: this.#suffixOf(timeMs, 0) };
+    return this.#find(base + this.#lastWindow.suffix, base, timeMs, 0).key;
   }
 
   get(key: BinaryKey): Uint8Array | null {
-    const { group, index } = this.#seek(key);
-    return group.keys[index] === key ? this.#valueAt(group, index) : null;
+    const place = this.#seek(key);
+    return isTaken(place) ? this.#valueAt(place.group, place.at) : null;
   }
 
   put(key: BinaryKey, value: Uint8Array | null): void {
-    const { base, group, index } = this.#seek(key);
-    const { keys, times, slots } = group;
-    if (keys[index] === key) {
-      if (value === null) this.#delete(base, group, { from: index, to: index + 1 });
-      else slots[index] = this.#values.replace(slots[index] ?? 0, value);
-    } else if (value !== null) {
-      keys.splice(index, 0, key);
-      times.splice(index, 0, timeAt(key, base.length));
-      slots.splice(index, 0, this.#values.add(value));
+    const place = this.#seek(key);
+    const { base, group, at } = place;
+    if (!isTaken(place)) {
+      if (value === null) return;
+      if (group.length === 0) this.#byBase.set(base, group);
+      group.splice(at, 0, place.timeMs, place.rest, this.#values.add(value));
       this.size += 1;
-      if (keys.length === 1) this.#byBase.set(base, group);
-    }
+    } else if (value === null) this.#delete(base, group, { from: at, to: at + fieldCount });
+    else group[at + Field.slot] = this.#values.replace(slotAt(group, at), value);
   }
 
   between(base: BinaryKey, fromMs: number, toMs: number): readonly WindowedEntry[] {
     const group = this.#byBase.get(base);
-    if (group === undefined) return [];
-    const start = placeOf(group, fromMs, '');
-    return group.keys.slice(start, placeOf(group, toMs + 1, '')).map((key, offset) => ({
-      base,
-      suffix: key.slice(base.length),
-      value: this.#valueAt(group, start + offset),
-    }));
+    const entries: WindowedEntry[] = [];
+    if (group === undefined) return entries;
+    for (let at = placeOf(group, fromMs, 0); at < group.length; at += fieldCount) {
+      const timeMs = group[at + Field.time] as number;
+      if (toMs < timeMs) break;
+      const suffix = this.#suffixOf(timeMs, group[at + Field.rest] as number);
+      entries.push({ base, suffix, value: this.#valueAt(group, at) });
+    }
+    return entries;
   }
 
   allBetween(fromMs: number, toMs: number): readonly WindowedEntry[] {
@@ -83,63 +92,71 @@ export class MemoryWindows implements WindowedBytes {
 
   expire(beforeMs: number): void {
     for (const [base, group] of this.#byBase) {
-      this.#delete(base, group, { from: 0, to: placeOf(group, beforeMs, '') });
+      this.#delete(base, group, { from: 0, to: placeOf(group, beforeMs, 0) });
     }
   }
 
   clear(): void {
-    this.#last = nowhere();
+    this.#last = nowhere;
     this.#byBase.clear();
     this.size = 0;
     this.#values = new ValueSlab();
   }
 
-  #valueAt({ slots }: Group, index: number): Uint8Array {
-    return this.#values.get(slots[index] ?? 0);
+  #suffixOf(timeMs: number, rest: number): BinaryKey {
+    return timeToBinary(timeMs) + timeToBinary(rest).slice(2 * timeLength - this.#suffixLength);
+  }
+
+  #valueAt(group: Group, at: number): Uint8Array {
+    return this.#values.get(slotAt(group, at));
   }
 
   #delete(
     base: BinaryKey,
-    { keys, times, slots }: Group,
+    group: Group,
     { from, to }: { readonly from: number; readonly to: number },
   ): void {
-    this.#last = nowhere();
-    this.size -= to - from;
-    keys.splice(from, to - from);
-    times.splice(from, to - from);
-    for (const slot of slots.splice(from, to - from)) this.#values.remove(slot);
-    if (keys.length === 0) this.#byBase.delete(base);
+    this.#last = nowhere;
+    this.size -= (to - from) / fieldCount;
+    for (let at = from; at < to; at += fieldCount) this.#values.remove(slotAt(group, at));
+    group.splice(from, to - from);
+    if (group.length === 0) this.#byBase.delete(base);
   }
 
-  /** Returns the place of a key, or the place where it belongs. */
-  #seek(key: BinaryKey): { base: BinaryKey; group: Group; index: number } {
+  #seek(key: BinaryKey): Place {
     if (key === this.#last.key) return this.#last;
     const base = key.slice(0, -this.#suffixLength);
-    const group = this.#byBase.get(base) ?? emptyGroup();
-    const index = placeOf(group, timeAt(key, base.length), key);
-    this.#last = { key, base, group, index };
+    const rest = numberFrom(key, base.length + timeLength);
+    return this.#find(key, base, timeAt(key, base.length), rest);
+  }
+
+  #find(key: BinaryKey, base: BinaryKey, timeMs: number, rest: number): Place {
+    const group = this.#byBase.get(base) ?? [];
+    this.#last = { key, base, timeMs, rest, group, at: placeOf(group, timeMs, rest) };
     return this.#last;
   }
 }
 
-function emptyGroup(): Group {
-  return { keys: [], times: [], slots: [] };
+function isTaken({ group, at, timeMs, rest }: Place): boolean {
+  return at < group.length && group[at + Field.time] === timeMs && group[at + Field.rest] === rest;
 }
 
-function nowhere() {
-  return { key: '', base: '', group: emptyGroup(), index: 0 };
+function slotAt(group: Group, at: number): number {
+  return (group[at + Field.slot] as number) | 0;
 }
 
 /**
- * Returns the first index whose time and key are not smaller. Searches from the end in growing steps,
+ * Returns where the first entry starts that is not smaller. Searches from the end in growing steps,
  * because most updates are for the newest windows.
  */
-function placeOf({ keys, times }: Group, timeMs: number, key: BinaryKey): number {
-  const isBefore = (index: number) => {
-    const time = times[index] as number;
-    return time < timeMs || (time === timeMs && key !== '' && (keys[index] as BinaryKey) < key);
+function placeOf(group: Group, timeMs: number, rest: number): number {
+  const isBefore = (entry: number) => {
+    const time = group[entry * fieldCount + Field.time] as number;
+    return time === timeMs
+      ? (group[entry * fieldCount + Field.rest] as number) < rest
+      : time < timeMs;
   };
-  let high = times.length;
+  let high = group.length / fieldCount;
   let step = 1;
   for (; step <= high && !isBefore(high - step); step *= 2) high -= step;
   let low = Math.max(0, high - step + 1);
@@ -148,7 +165,7 @@ function placeOf({ keys, times }: Group, timeMs: number, key: BinaryKey): number
     if (isBefore(middle)) low = middle + 1;
     else high = middle;
   }
-  return low;
+  return low * fieldCount;
 }
 
 function compare(a: string, b: string): number {
