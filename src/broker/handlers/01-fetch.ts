@@ -57,7 +57,10 @@ async function handleFetch(context: RequestContext, request: FetchRequest): Prom
   try {
     // As in Kafka, which has no specific error for unknown isolation levels.
     if (request.isolationLevel !== 0 && request.isolationLevel !== 1) {
-      return failure(request, errorCodeOf('UNKNOWN_SERVER_ERROR'));
+      return {
+        ...failure(request, errorCodeOf('UNKNOWN_SERVER_ERROR')),
+        sessionId: request.sessionId,
+      };
     }
     const source = session.session ?? { lastFetchMs: node.clock.monotonicMs() };
     const params = paramsOf(context, request, source);

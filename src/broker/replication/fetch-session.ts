@@ -137,7 +137,7 @@ export class FetchSessionCache {
     }
     if (session.partitions.size === 0) {
       this.#end(session);
-      return { kind: 'full', partitions: [], interest: session, session: null };
+      return this.contextFor({ ...request, sessionEpoch: finalEpoch }, usesTopicIds, nameOf);
     }
     session.epoch = session.epoch === 2_147_483_647 ? 1 : session.epoch + 1;
     session.lastFetchMs = this.#clock.monotonicMs();

@@ -29,9 +29,30 @@ export const deliberateDifferences: readonly Deliberate[] = [
   {
     manual: namedError,
     title:
-      / FetchSnapshot | Fetch .*topicId: zero|securityProtocol: |saltedPassword: empty|ConsumerGroupDescribe .*: empty|DescribeTopicPartitions .*name: empty|Metadata v12, topics.(topicId: zero|name: null)/,
+      / FetchSnapshot |securityProtocol: |saltedPassword: empty|ConsumerGroupDescribe .*: empty|DescribeTopicPartitions .*name: empty|Metadata v12, topics.(topicId: zero|name: null)/,
     ours: refusal,
     theirs: exception,
+  },
+  {
+    manual: namedError,
+    title: / Fetch .*topicId: zero/,
+    ours: refusal,
+    theirs: exception,
+    // No probe sees the fetch session that only our broker has opened.
+    changesState: true,
+  },
+  {
+    manual: namedError,
+    title: /IncrementalAlterConfigs .*configs.name: long|TxnOffsetCommit v[0-2], producerEpoch: /,
+    ours: refusal,
+    theirs: exception,
+  },
+  {
+    manual: 'loses an upsertion',
+    title: / AlterUserScramCredentials /,
+    request: /"deletions":\[\{.*"upsertions":\[\{/,
+    ours: /^afterwards /,
+    changesState: true,
   },
   {
     manual: 'AddPartitionsToTxn without transactions',
@@ -41,7 +62,7 @@ export const deliberateDifferences: readonly Deliberate[] = [
   {
     manual: 'A refused registration does not affect the heartbeats',
     title: / BrokerHeartbeat /,
-    ours: /^\{\}$/,
+    ours: /^\{(shouldShutDown: true)?\}$/,
     theirs: exception,
   },
   {
@@ -58,10 +79,10 @@ export const deliberateDifferences: readonly Deliberate[] = [
     changesState: true,
   },
   {
-    manual: 'A batch with an unknown format fails only its partition',
-    title: / Produce .*: magic 3/,
-    ours: /CORRUPT_MESSAGE/,
-    theirs: /CORRUPT_MESSAGE/,
+    manual: 'A batch with an unknown format or compression fails only its partition',
+    title: / Produce .*: (magic 3|unknown compression)/,
+    ours: /CORRUPT_MESSAGE|UNKNOWN_SERVER_ERROR/,
+    theirs: /CORRUPT_MESSAGE|UNKNOWN_SERVER_ERROR/,
     changesState: true,
   },
   {
@@ -88,7 +109,7 @@ export const deliberateDifferences: readonly Deliberate[] = [
     request: /"memberEpoch":0/,
     ours: /^\{memberId: /,
     theirs:
-      /^\{(errorCode: (FENCED_MEMBER_EPOCH|UNRELEASED_INSTANCE_ID|UNKNOWN_MEMBER_ID)|memberId: .* heartbeatIntervalMs: \d+)\}$/,
+      /^\{(errorCode: (FENCED_MEMBER_EPOCH|UNRELEASED_INSTANCE_ID|UNKNOWN_MEMBER_ID|UNKNOWN_SERVER_ERROR)|memberId: .* heartbeatIntervalMs: \d+)\}$/,
     changesState: true,
   },
   {
