@@ -32,7 +32,7 @@ export async function createLog(
     await files.makeDirectory(folder);
     await files.flushDirectory(logDir);
     await writeTopicId(files, folder, topicId);
-    return await PartitionLog.open(ctx, { ...options, isCleanShutdown: true });
+    return await PartitionLog.open(ctx, { ...options, isCleanShutdown: true, isNew: !existed });
   } catch (error) {
     if (existed || !isNoSpace(error)) throw error;
     await files.remove(folder);

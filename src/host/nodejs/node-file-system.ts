@@ -19,6 +19,7 @@ import {
 } from '../../base/file-system.ts';
 import { DescriptorPool, type PooledFile } from './internal/descriptor-pool.ts';
 import { codeOf, toFileError } from './internal/errors.ts';
+import { SharedFlushes } from './internal/shared-flushes.ts';
 import { lockWithSocket } from './internal/socket-lock.ts';
 import { type SystemCalls, systemCalls } from './system-calls.ts';
 
@@ -31,6 +32,7 @@ const inUsePauseMsMax = 4_096;
 export class NodeFileSystem implements FileSystem {
   readonly #system: SystemCalls;
   readonly #descriptors: DescriptorPool;
+  readonly #flushes = new SharedFlushes((path) => this.#system.flushDirectory(path));
 
   /** `openMax`: the most descriptors in use at a time. More files may be open. */
   constructor(openMax?: number, system: SystemCalls = systemCalls) {
@@ -118,7 +120,7 @@ export class NodeFileSystem implements FileSystem {
     return attempt(path, async () => {
       // Windows cannot flush a folder. Kafka leaves this out there too.
       if (this.#system.isWindows) await this.#system.stat(path);
-      else await this.#system.flushDirectory(path);
+      else await this.#flushes.run(path);
     });
   }
 

@@ -1,5 +1,6 @@
-import { closeSync, type Dirent, openSync, renameSync, type Stats } from 'node:fs';
-import { mkdir, open, readdir, rm, stat } from 'node:fs/promises';
+import { closeSync, type Dirent, fsync, openSync, renameSync, type Stats } from 'node:fs';
+import { mkdir, readdir, rm, stat } from 'node:fs/promises';
+import { promisify } from 'node:util';
 
 /** The calls of `node:fs` whose rules differ between systems. Tests replace them by a stand-in for Windows. */
 export interface SystemCalls {
@@ -14,6 +15,8 @@ export interface SystemCalls {
   flushDirectory(path: string): Promise<void>;
 }
 
+const flush = promisify(fsync);
+
 export const systemCalls: SystemCalls = {
   isWindows: process.platform === 'win32',
   open: (path, flags) => openSync(path, flags, 0o644),
@@ -24,11 +27,11 @@ export const systemCalls: SystemCalls = {
   makeDirectory: (path) => mkdir(path, { recursive: true }),
   remove: (path) => rm(path, { recursive: true, force: true }),
   async flushDirectory(path) {
-    const directory = await open(path, 'r');
+    const descriptor = openSync(path, 'r');
     try {
-      await directory.sync();
+      await flush(descriptor);
     } finally {
-      await directory.close();
+      closeSync(descriptor);
     }
   },
 };

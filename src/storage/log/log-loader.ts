@@ -9,7 +9,7 @@ import {
 } from '../../protocol/records/record-errors.ts';
 import { readEpochCheckpoint } from '../checkpoint-file.ts';
 import { ifRoom } from '../disk-full.ts';
-import type { ProducerState } from '../producers/producer-state.ts';
+import { ProducerState } from '../producers/producer-state.ts';
 import { loadProducerState } from '../producers/producer-state-loader.ts';
 import { CorruptFileError } from '../storage-errors.ts';
 import { LeaderEpochCache } from './leader-epoch-cache.ts';
@@ -78,6 +78,14 @@ export async function loadLog(options: LogLoadOptions): Promise<LoadedLog> {
     ? logEndOffset
     : Math.min(options.recoveryPoint, logEndOffset);
   return { segments, logStartOffset, logEndOffset, recoveryPoint, epochs, producers };
+}
+
+/** Starts a log in a folder that was just made, so that there is nothing to look for. Throws like `LogSegment.create`. */
+export function emptyLog(options: LogLoadOptions): LoadedLog {
+  const segments: LogSegment[] = [];
+  createFirst(options, segments);
+  const offsets = { logStartOffset: 0, logEndOffset: 0, recoveryPoint: 0 };
+  return { segments, ...offsets, epochs: new LeaderEpochCache([]), producers: new ProducerState() };
 }
 
 /** Removes unfinished files of a crash. Returns the names of the remaining files. */

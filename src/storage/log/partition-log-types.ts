@@ -32,6 +32,8 @@ export interface LogOpenOptions {
   readonly config: LogConfig;
   /** Whether the last process closed the log. False by default. */
   readonly isCleanShutdown?: boolean;
+  /** True if the folder was just made and has no log yet. */
+  readonly isNew?: boolean;
   readonly recoveryPoint?: number;
   readonly logStartOffset?: number;
 }

@@ -10,7 +10,7 @@ import type { EpochEndOffset, LeaderEpochCache } from './leader-epoch-cache.ts';
 import { LocalLog } from './local-log.ts';
 import { LogAppender } from './log-appender.ts';
 import type { LogConfig } from './log-config.ts';
-import { type LoadedLog, loadLog } from './log-loader.ts';
+import { emptyLog, type LoadedLog, loadLog } from './log-loader.ts';
 import type { LogSegment } from './log-segment.ts';
 import type {
   AppendResult,
@@ -79,8 +79,8 @@ export class PartitionLog {
   static async open(ctx: LogContext, options: LogOpenOptions): Promise<PartitionLog> {
     const { isCleanShutdown = false, recoveryPoint = 0, logStartOffset = 0 } = options;
     const { folder, config } = options;
-    const state = { folder, config, isCleanShutdown, recoveryPoint, logStartOffset };
-    return new PartitionLog(ctx, options, await loadLog({ ...ctx, ...state }));
+    const source = { ...ctx, folder, config, isCleanShutdown, recoveryPoint, logStartOffset };
+    return new PartitionLog(ctx, options, options.isNew ? emptyLog(source) : await loadLog(source));
   }
 
   /** Topic and partition as in messages and folder names, for example `test-0`. */

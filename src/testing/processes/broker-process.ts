@@ -163,7 +163,9 @@ export class BrokerProcess {
   #untilStarted(child: ChildProcess): Promise<void> {
     this.#output = '';
     return new Promise((resolve, reject) => {
+      let isStarting = true;
       const settle = (error?: BrokerProcessError) => {
+        isStarting = false;
         clearTimeout(timer);
         child.off('exit', onExit);
         if (error === undefined) resolve();
@@ -178,8 +180,10 @@ export class BrokerProcess {
       }, startDeadlineMs);
       child.once('exit', onExit);
       const onData = (chunk: Buffer) => {
-        this.#output = (this.#output + chunk.toString()).slice(-outputKept);
-        if (startedLine.test(this.#output)) settle();
+        this.#output += chunk.toString();
+        // Cutting copies the text. For each line, that would take more time than the broker's work.
+        if (2 * outputKept < this.#output.length) this.#output = this.#output.slice(-outputKept);
+        if (isStarting && startedLine.test(this.#output)) settle();
       };
       child.stdout?.on('data', onData);
       child.stderr?.on('data', onData);
