@@ -1,78 +1,122 @@
-import type { ApacheKafka } from '../src/testing/processes/apache-kafka.ts';
+import { type BrokerLauncher, BrokerProcess } from '../src/testing/processes/broker-process.ts';
+import { createTopics } from './create-topics.ts';
+import { buildNative, nativeClient, socketToFile } from './native-client.ts';
+import { consume, type PerfTool, produce, recordBytes } from './perf-tools.ts';
 import {
-  apacheKafkaLauncher,
-  type BrokerLauncher,
-  BrokerProcess,
-  brokerlab,
-} from '../src/testing/processes/broker-process.ts';
-import { consume, javaTool, ourTool, type PerfTool, produce } from './perf-tools.ts';
-import type { BrokerFigures, ProduceRun } from './results.ts';
+  type Comparison,
+  comparisonTable,
+  cost,
+  type Figures,
+  type Plan,
+  rate,
+  takeTurns,
+  withRange,
+} from './turns.ts';
 
-const runsMeasured = [{ acks: '1' }, { acks: 'all' }, { acks: 'all', transactionMs: 100 }] as const;
+const fixedRate = 10_000;
+/** Enough for V8 and the JVM to compile the code. */
+const warmUpRecordsPerSecond = 25_000;
 
-/** Measures our broker and then Apache Kafka, with the same client. */
+const measures = {
+  acks1: rate('perf tool, acks=1, records/s'),
+  acks1LatencyAvgMs: cost('… average latency, ms'),
+  acks1Latency99Ms: cost('… 99th percentile, ms'),
+  acksAll: rate('perf tool, acks=all, records/s'),
+  consume: rate('perf tool, consume, records/s'),
+  nativeAcks1: rate('librdkafka, acks=1, records/s'),
+  nativeAcksAll: rate('librdkafka, acks=all, records/s'),
+  nativeConsume: rate('librdkafka, consume, records/s'),
+  latency50Ms: cost('latency at a fixed rate, median, ms'),
+  latency99Ms: cost('latency at a fixed rate, 99th percentile, ms'),
+  peakMegabytes: cost('peak resident memory, MB'),
+  startMs: cost('start to ready, ms'),
+};
+
+type Turn = Figures<typeof measures>;
+
+export interface BrokerFigures extends Comparison<typeof measures> {
+  readonly tool: string;
+  /** In records per second. Empty without a C compiler. */
+  readonly socketToFile: readonly number[];
+}
+
+/** Measures single nodes under a sustained load. */
 export async function measureBrokers(
-  kafka: ApacheKafka | undefined,
-  records: number,
-): Promise<BrokerFigures[]> {
-  const tool = kafka === undefined ? ourTool() : javaTool(kafka);
-  const launchers = [brokerlab, ...(kafka === undefined ? [] : [apacheKafkaLauncher(kafka)])];
-  const measured: BrokerFigures[] = [];
-  for (const launcher of launchers) {
-    measured.push(await measureBroker(launcher, tool, records));
-  }
-  return measured;
-}
-
-async function measureBroker(
-  launcher: BrokerLauncher,
+  launchers: readonly BrokerLauncher[],
   tool: PerfTool,
-  records: number,
+  plan: Plan,
 ): Promise<BrokerFigures> {
-  const broker = await BrokerProcess.start(launcher);
-  const { startMs, bootstrap } = broker;
-  await warmUp(tool, bootstrap);
-  const runs: ProduceRun[] = [];
-  for (const [index, run] of runsMeasured.entries()) {
-    const figures = await produce(tool, {
-      bootstrap,
-      topic: `perf-${index}`,
-      records,
-      recordBytes: 1024,
-      options: 'transactionMs' in run ? transactional(run.transactionMs) : [],
-      properties: [`acks=${run.acks}`],
-    });
-    const rate = Math.round(figures.recordsPerSecond);
-    console.log(`${launcher.name}, ${JSON.stringify(run)}: ${rate} records/s`);
-    runs.push({ ...run, figures });
-  }
-  const consumed = await consume(tool, { bootstrap, topic: 'perf-1', records });
-  console.log(`${launcher.name}, consume: ${Math.round(consumed.recordsPerSecond)} records/s`);
-  const figures: BrokerFigures = {
-    broker: launcher.name,
-    tool: tool.name,
-    startMs,
-    runs,
-    consume: consumed,
-    ...broker.memory(),
-    cpuSeconds: broker.cpuSeconds(),
-  };
-  await broker.dispose();
-  return figures;
-}
-
-function transactional(durationMs: number): readonly string[] {
-  return ['--transactional-id', 'perf', '--transaction-duration-ms', String(durationMs)];
-}
-
-/** Runs a short test first, because V8 and the JVM need some time to compile the code. */
-async function warmUp(tool: PerfTool, bootstrap: string): Promise<void> {
-  const properties = ['acks=1'];
-  await produce(tool, {
-    bootstrap,
-    topic: 'warm-up',
-    records: 100_000,
-    recordBytes: 1024,
-    properties,
+  const reason = buildNative();
+  if (reason !== undefined) console.log(`librdkafka is left out: ${reason}.`);
+  const limits: number[] = [];
+  const comparison = await takeTurns(launchers, plan, async (launcher): Promise<Turn> => {
+    const hasNative = reason === undefined;
+    if (hasNative && launcher === launchers[0]) limits.push(await socketToFile(plan.seconds / 2));
+    const broker = await BrokerProcess.start(launcher);
+    try {
+      const { bootstrap, startMs } = broker;
+      const topics = ['warm-up', 'tool', 'latency', 'native'];
+      await createTopics(
+        bootstrap,
+        topics.map((topic) => ({ topic, numPartitions: 1 })),
+      );
+      return {
+        ...(await measureWithTool(tool, bootstrap, plan.seconds)),
+        ...(hasNative && (await measureWithNative(bootstrap, plan.seconds))),
+        peakMegabytes: broker.memory().peakBytes / 2 ** 20,
+        startMs,
+      };
+    } finally {
+      await broker.kill('SIGKILL');
+      await broker.dispose();
+    }
   });
+  return { ...comparison, tool: tool.name, socketToFile: limits };
+}
+
+/** The tools take a number of records. The rate of the warm-up says how many fill the time. */
+async function measureWithTool(tool: PerfTool, bootstrap: string, seconds: number): Promise<Turn> {
+  const write = (topic: string, records: number, acks: string) =>
+    produce(tool, { bootstrap, topic, records, recordBytes, properties: [`acks=${acks}`] });
+  const warmUpRecords = warmUpRecordsPerSecond * seconds;
+  const warmUp = await write('warm-up', warmUpRecords, 'all');
+  await consume(tool, { bootstrap, topic: 'warm-up', records: warmUpRecords });
+  const records = Math.round(warmUp.recordsPerSecond * seconds);
+  const acks1 = await write('tool', records, '1');
+  const acksAll = await write('tool', records, 'all');
+  const read = await consume(tool, { bootstrap, topic: 'tool', records: 2 * records });
+  return {
+    acks1: acks1.recordsPerSecond,
+    acks1LatencyAvgMs: acks1.latencyAvgMs,
+    acks1Latency99Ms: acks1.latency99Ms,
+    acksAll: acksAll.recordsPerSecond,
+    consume: read.recordsPerSecond,
+  };
+}
+
+async function measureWithNative(bootstrap: string, seconds: number): Promise<Turn> {
+  const paced = ['produce', bootstrap, 'latency', Math.ceil(seconds / 2), 'all', fixedRate];
+  const { latency50Ms, latency99Ms } = await nativeClient(...paced);
+  const write = async (acks: string) =>
+    (await nativeClient('produce', bootstrap, 'native', seconds, acks, 0)).recordsPerSecond;
+  return {
+    latency50Ms,
+    latency99Ms,
+    nativeAcks1: await write('1'),
+    nativeAcksAll: await write('all'),
+    nativeConsume: (await nativeClient('consume', bootstrap, 'native', seconds)).recordsPerSecond,
+  };
+}
+
+export function brokersSection(figures: BrokerFigures): string[] {
+  const { rounds, seconds, tool, socketToFile: limits } = figures;
+  const limit = `Without Kafka, this machine moves ${withRange(limits)} records/s from a socket to a file.`;
+  return [
+    '## One broker under a sustained load',
+    '',
+    `The brokers take ${rounds} turns, each with a new process and a warm-up. The perf tools are the unmodified ${tool} ones. A producer writes to one partition for about ${seconds} s. A consumer reads what its two producers have written, librdkafka for at most ${seconds} s. The fixed rate is ${fixedRate.toLocaleString('en')} records/s for ${Math.ceil(seconds / 2)} s, with librdkafka, acks=all and linger.ms=0. That latency counts from the time at which a record is due.`,
+    '',
+    ...comparisonTable(figures, measures),
+    ...(limits.length === 0 ? [] : [limit, '']),
+  ];
 }

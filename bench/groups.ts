@@ -1,19 +1,12 @@
 import { Admin } from '../src/client/admin/admin.ts';
 import { JavaMembers } from '../src/testing/groups/java-members.ts';
 import { localClientPorts } from '../src/testing/local-node.ts';
-import type { ApacheKafka } from '../src/testing/processes/apache-kafka.ts';
-import {
-  apacheKafkaLauncher,
-  type BrokerLauncher,
-  BrokerProcess,
-  brokerlab,
-} from '../src/testing/processes/broker-process.ts';
+import { type BrokerLauncher, BrokerProcess } from '../src/testing/processes/broker-process.ts';
 import { findJavaClient, type JavaClient } from '../src/testing/processes/java-client.ts';
-import type { GroupFigures, GroupRun } from './results.ts';
+import { type Comparison, comparisonTable, cost, type Plan, takeTurns } from './turns.ts';
 
 const partitionsPerMember = 2;
 const deadlineMs = 300_000;
-const protocols = ['consumer', 'classic'] as const;
 /** Both protocols notice a dead member after 6 s. The Java program sets this for the classic protocol. */
 const properties = {
   'group.consumer.session.timeout.ms': '6000',
@@ -26,38 +19,55 @@ const properties = {
   'unstable.api.versions.enable': 'true',
 };
 
+const measures = {
+  classicJoinMs: cost('classic: all join, ms'),
+  classicLeaveMs: cost('classic: a fifth leaves, ms'),
+  classicKillMs: cost('classic: a fifth is killed, ms'),
+  consumerJoinMs: cost('consumer: all join, ms'),
+  consumerLeaveMs: cost('consumer: a fifth leaves, ms'),
+  consumerKillMs: cost('consumer: a fifth is killed, ms'),
+};
+
+export interface GroupFigures extends Comparison<typeof measures> {
+  readonly members: number;
+}
+
 /** Measures how fast a large group of Java consumers shares its partitions after each change. */
 export async function measureGroups(
-  kafka: ApacheKafka | undefined,
+  launchers: readonly BrokerLauncher[],
   members: number,
-): Promise<GroupFigures[]> {
+  plan: Plan,
+): Promise<GroupFigures | { skipped: string }> {
   const java = findJavaClient({ fetch: true });
-  if ('reason' in java) {
-    console.log(`Groups are left out: ${java.reason}.`);
-    return [];
-  }
-  const launchers = [brokerlab, ...(kafka === undefined ? [] : [apacheKafkaLauncher(kafka)])];
-  const measured: GroupFigures[] = [];
-  for (const launcher of launchers) {
-    const runs: GroupRun[] = [];
-    for (const protocol of protocols)
-      runs.push(await measureRun(launcher, java, protocol, members));
-    measured.push({ broker: launcher.name, members, runs });
-  }
-  return measured;
+  if ('reason' in java) return { skipped: java.reason };
+  const comparison = await takeTurns(launchers, plan, async (launcher) => {
+    const broker = await BrokerProcess.start(launcher, properties);
+    try {
+      await createTopic(broker.bootstrap, members * partitionsPerMember);
+      const run = (protocol: string) => measureRun(broker.bootstrap, java, protocol, members);
+      const [classicJoinMs, classicLeaveMs, classicKillMs] = await run('classic');
+      const [consumerJoinMs, consumerLeaveMs, consumerKillMs] = await run('consumer');
+      return {
+        ...{ classicJoinMs, classicLeaveMs, classicKillMs },
+        ...{ consumerJoinMs, consumerLeaveMs, consumerKillMs },
+      };
+    } finally {
+      await broker.kill('SIGKILL');
+      await broker.dispose();
+    }
+  });
+  return { ...comparison, members };
 }
 
 async function measureRun(
-  launcher: BrokerLauncher,
+  bootstrap: string,
   java: JavaClient,
-  protocol: GroupRun['protocol'],
+  protocol: string,
   members: number,
-): Promise<GroupRun> {
+): Promise<[joinMs: number, leaveMs: number, killMs: number]> {
   const partitions = members * partitionsPerMember;
   const few = members / 5;
-  const broker = await BrokerProcess.start(launcher, properties);
-  const group = { bootstrap: broker.bootstrap, topic: 'orders', groupId: 'group' };
-  await createTopic(broker.bootstrap, partitions);
+  const group = { bootstrap, topic: 'orders', groupId: protocol };
   const lasting = new JavaMembers(java, group);
   const doomed = new JavaMembers(java, group);
   const join = (process: JavaMembers, count: number) => {
@@ -80,12 +90,9 @@ async function measureRun(
       await doomed.kill();
       await lasting.untilShared(shares(partitions, members - few), deadlineMs);
     });
-    const times = [joinMs, leaveMs, killMs].map(Math.round).join(', ');
-    console.log(`${launcher.name}, ${protocol}: join, leave and kill in ${times} ms`);
-    return { protocol, joinMs, leaveMs, killMs };
+    return [joinMs, leaveMs, killMs];
   } finally {
     await Promise.all([lasting.kill(), doomed.kill()]);
-    await broker.dispose();
   }
 }
 
@@ -104,4 +111,14 @@ async function timeOf(work: () => Promise<void>): Promise<number> {
   const startedAt = performance.now();
   await work();
   return performance.now() - startedAt;
+}
+
+export function groupsSection(figures: GroupFigures): string[] {
+  return [
+    `## A consumer group of ${figures.members} members`,
+    '',
+    `The time until all partitions are shared evenly again. The brokers take ${figures.rounds} turns, each with a new process. The members are the unmodified Java consumer 4.4: first with \`group.protocol=classic\` and the cooperative assignor, then with \`consumer\`. They send a heartbeat every 2 s, so the times come in such steps. A broker notices a killed member after 6 s.`,
+    '',
+    ...comparisonTable(figures, measures),
+  ];
 }

@@ -7,61 +7,72 @@ import {
 import { type ErrorCode, errorNameOf } from '../src/protocol/error-codes.ts';
 import { eventually } from '../src/testing/clients/eventually.ts';
 import { channelTo } from '../src/testing/local-node.ts';
-import type { ApacheKafka } from '../src/testing/processes/apache-kafka.ts';
-import {
-  apacheKafkaLauncher,
-  type BrokerLauncher,
-  brokerlab,
-} from '../src/testing/processes/broker-process.ts';
+import type { BrokerLauncher } from '../src/testing/processes/broker-process.ts';
 import { ClusterProcesses } from '../src/testing/processes/cluster-processes.ts';
 import { BenchError } from './bench-error.ts';
 import { createTopics } from './create-topics.ts';
-import type { ManyPartitionsFigures } from './results.ts';
+import {
+  type Comparison,
+  comparisonTable,
+  cost,
+  type Figures,
+  type Plan,
+  takeTurns,
+} from './turns.ts';
 
 const partitionsPerTopic = 500;
 const deadlineMs = 300_000;
 const answerMsMax = 10_000;
 const clientId = 'bench';
 
-/** Measures how fast three nodes create `partitions` partitions with three replicas, and replace a killed controller. */
-export async function measureManyPartitions(
-  kafka: ApacheKafka | undefined,
-  partitions: number,
-): Promise<ManyPartitionsFigures[]> {
-  const launchers = [brokerlab, ...(kafka === undefined ? [] : [apacheKafkaLauncher(kafka)])];
-  const measured: ManyPartitionsFigures[] = [];
-  for (const launcher of launchers) measured.push(await measure(launcher, partitions));
-  return measured;
+const measures = {
+  createMs: cost('last response to CreateTopics, ms'),
+  inSyncMs: cost('known everywhere and in sync, ms'),
+  failoverMs: cost('active controller killed to the next one, ms'),
+  firstChangeMs: cost('… to the first topic that it made, ms'),
+  residentMegabytes: cost('resident memory of the largest node, MB'),
+};
+
+export interface ManyPartitionsFigures extends Comparison<typeof measures> {
+  readonly partitions: number;
 }
 
-async function measure(
-  launcher: BrokerLauncher,
+/** Measures how fast three nodes create `partitions` partitions with three replicas, and replace a killed controller. */
+export async function measureManyPartitions(
+  launchers: readonly BrokerLauncher[],
   partitions: number,
+  plan: Plan,
 ): Promise<ManyPartitionsFigures> {
-  const cluster = await ClusterProcesses.start({ launcher });
+  const clusters: ClusterProcesses[] = [];
   try {
-    const startedAt = performance.now();
-    await createTopics(cluster.bootstrap, topicsOf(partitions));
-    const createMs = performance.now() - startedAt;
-    await Promise.all(cluster.nodeIds.map((id) => untilInSync(cluster, id, partitions)));
-    const inSyncMs = performance.now() - startedAt;
-    const residentBytes = cluster.nodeIds.map((id) => cluster.node(id).memory().residentBytes);
-    const failOverTimes = await failOver(cluster);
-    const figures = {
-      cluster: launcher.name,
-      partitions,
-      createMs,
-      inSyncMs,
-      ...failOverTimes,
-      residentBytesMax: Math.max(...residentBytes),
-    };
-    console.log(
-      `${launcher.name}, ${partitions} partitions: created in ${Math.round(createMs)} ms, in sync after ${Math.round(inSyncMs)} ms, new controller after ${Math.round(figures.failoverMs)} ms`,
-    );
-    return figures;
+    const comparison = await takeTurns(launchers, plan, async (launcher) => {
+      const cluster = await ClusterProcesses.start({ launcher });
+      clusters.push(cluster);
+      try {
+        return await measureTurn(cluster, partitions);
+      } finally {
+        for (const id of cluster.nodeIds) await cluster.node(id).kill('SIGKILL');
+      }
+    });
+    return { ...comparison, partitions };
   } finally {
-    await cluster.dispose();
+    // Not after each turn, because ext4 creates files slowly for a minute after many were deleted.
+    for (const cluster of clusters) await cluster.dispose();
   }
+}
+
+async function measureTurn(
+  cluster: ClusterProcesses,
+  partitions: number,
+): Promise<Figures<typeof measures>> {
+  const startedAt = performance.now();
+  await createTopics(cluster.bootstrap, topicsOf(partitions));
+  const createMs = performance.now() - startedAt;
+  await Promise.all(cluster.nodeIds.map((id) => untilInSync(cluster, id, partitions)));
+  const inSyncMs = performance.now() - startedAt;
+  const residentBytes = cluster.nodeIds.map((id) => cluster.node(id).memory().residentBytes);
+  const residentMegabytes = Math.max(...residentBytes) / 2 ** 20;
+  return { createMs, inSyncMs, ...(await failOver(cluster)), residentMegabytes };
 }
 
 function topicsOf(partitions: number) {
@@ -151,4 +162,14 @@ async function activeOf(channels: ReadonlyMap<number, NodeChannel>): Promise<num
     }),
   );
   return answers.find((id) => id !== undefined);
+}
+
+export function manyPartitionsSection(figures: ManyPartitionsFigures): string[] {
+  return [
+    `## ${figures.partitions.toLocaleString('en')} partitions with three replicas on three nodes`,
+    '',
+    `The clusters take ${figures.rounds} turns, each with new processes. kafkajs creates topics of ${partitionsPerTopic} partitions, one after the other. Apache Kafka responds before it has created the logs. When all nodes report three replicas in sync for each partition, the active controller gets SIGKILL.`,
+    '',
+    ...comparisonTable(figures, measures),
+  ];
 }

@@ -36,7 +36,7 @@ export async function socketToFile(seconds: number): Promise<number> {
   const remove = () => rmSync(target, { recursive: true, force: true });
   const exitTask = atExit(remove);
   try {
-    const args = [join(target, 'log'), String(seconds)];
+    const args = [join(target, 'log'), String(Math.ceil(seconds))];
     const output = await outputOf(join(folder, 'socket-to-file'), args);
     return (JSON.parse(output) as NativeFigures).recordsPerSecond;
   } finally {

@@ -5,6 +5,8 @@ import { atExit } from '../src/testing/processes/at-exit.ts';
 import { projectRoot } from '../src/testing/project-root.ts';
 import { BenchError } from './bench-error.ts';
 
+export const recordBytes = 1_024;
+
 /** The figures in the last line of kafka-producer-perf-test. */
 export interface ProducerFigures {
   readonly recordsPerSecond: number;
@@ -29,8 +31,6 @@ export interface ProducerRun {
   readonly topic: string;
   readonly records: number;
   readonly recordBytes: number;
-  /** Options of the tool. */
-  readonly options?: readonly string[];
   readonly properties: readonly string[];
 }
 
@@ -66,7 +66,6 @@ export async function produce(tool: PerfTool, run: ProducerRun): Promise<Produce
     ...['--num-records', String(run.records)],
     ...['--record-size', String(run.recordBytes)],
     ...['--throughput', '-1'],
-    ...(run.options ?? []),
     '--producer-props',
     `bootstrap.servers=${run.bootstrap}`,
     ...run.properties,

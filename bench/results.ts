@@ -1,9 +1,16 @@
-import type { ConsumerFigures, ProducerFigures } from './perf-tools.ts';
-import type { SustainedFigures } from './sustained.ts';
+import type { BrokerFigures } from './brokers.ts';
+import type { ClusterFigures } from './cluster.ts';
+import type { GroupFigures } from './groups.ts';
+import type { ManyPartitionsFigures } from './many-partitions.ts';
+import type { ProducerFigures } from './perf-tools.ts';
+import type { ScalingFigures } from './scaling.ts';
+import type { StreamsFigures, StreamsOnDiskFigures } from './streams.ts';
+import type { StreamsLimitsFigures } from './streams-limits.ts';
+import type { ToolFigures } from './tools.ts';
 
 /** Only sections in `measured` have figures. */
 export interface BenchResults extends Partial<BenchSections> {
-  /** The number of 1 KiB records in each run of the comparison. */
+  /** The number of 1 KiB records in a run of a fixed size. */
   readonly records: number;
   readonly measured: Readonly<Partial<Record<SectionName, Conditions>>>;
 }
@@ -17,25 +24,24 @@ export interface Conditions {
   readonly node: string;
   /** The cores that other programs used just before or just after, whichever is more. */
   readonly otherCores?: number | undefined;
-  /** The load average of the minute before. Results have it if they lack `otherCores`. */
-  readonly load?: number;
 }
 
 export type SectionName = keyof BenchSections;
 
 export interface BenchSections {
-  readonly brokers: readonly BrokerFigures[];
-  readonly sustained: SustainedFigures | { readonly skipped: string };
-  readonly clusters: readonly ClusterFigures[];
-  readonly manyPartitions: readonly ManyPartitionsFigures[];
-  readonly tools: readonly ToolFigures[];
-  readonly scaling: readonly ScalingFigures[];
+  readonly brokers: BrokerFigures;
+  readonly clusters: ClusterFigures;
+  readonly manyPartitions: ManyPartitionsFigures;
+  readonly tools: ToolFigures;
+  readonly scaling: ScalingFigures;
   readonly tab: TabFigures | { readonly skipped: string };
   readonly labStart: readonly LabStartFigures[];
   readonly tabDisk: readonly RepeatedRuns[];
-  readonly streams: readonly StreamsFigures[];
+  readonly streams: StreamsFigures;
+  readonly streamsOnDisk: StreamsOnDiskFigures;
+  readonly streamsLimits: StreamsLimitsFigures;
   readonly tabStreams: TabStreamsFigures | { readonly skipped: string };
-  readonly groups: readonly GroupFigures[];
+  readonly groups: GroupFigures | { readonly skipped: string };
   readonly embedded: readonly EmbeddedFigures[];
   readonly monitor: MonitorFigures;
   readonly monitorSearch: MonitorSearchFigures | { readonly skipped: string };
@@ -69,24 +75,6 @@ export interface TabStreamsFigures {
   readonly words: number;
   /** From a click on *Run* until all counts are in the output topic. */
   readonly wordsPerSecond: number;
-}
-
-/** How fast a group of Java consumers shares its partitions again after a change. */
-export interface GroupFigures {
-  readonly broker: string;
-  readonly members: number;
-  readonly runs: readonly GroupRun[];
-}
-
-export interface GroupRun {
-  /** The value of `group.protocol`. */
-  readonly protocol: 'classic' | 'consumer';
-  /** All members join at once. */
-  readonly joinMs: number;
-  /** A fifth of the members leaves. */
-  readonly leaveMs: number;
-  /** The process of a fifth of the members is killed. Includes the session timeout of 6 s. */
-  readonly killMs: number;
 }
 
 /** EFAK's server with a large cluster. */
@@ -133,69 +121,6 @@ export interface EmbeddedFigures {
   readonly readyMs: number;
 }
 
-/** One application of a stream processing engine. */
-export interface StreamsRun {
-  readonly linesPerSecond: number;
-  /** The CPU time of the application's process, from its start. */
-  readonly cpuSeconds: number;
-}
-
-/** The results of one engine for stream processing. */
-export interface StreamsFigures {
-  readonly engine: string;
-  /** The number of lines that WordCount and the windowed count process. */
-  readonly lines: number;
-  /** The number of records that are restored. */
-  readonly keys: number;
-  readonly wordCount: StreamsRun;
-  readonly windowedCount: StreamsRun;
-  /** In records per second. */
-  readonly restore: number;
-  /** With SQLite or RocksDB, and a fifth of the lines. Missing in results of earlier releases. */
-  readonly onDisk?: { readonly windowedCount: StreamsRun; readonly sessionCount: StreamsRun };
-  /** The peak resident memory of a count: of `keys` keys in memory, and of ten times as many on disk. */
-  readonly peakBytes?: { readonly inMemory: number; readonly onDisk: number };
-  /** Calls of 10 ms in a second, one at a time and 100 at a time. Only for our engine. */
-  readonly calls?: { readonly serial: number; readonly concurrent: number } | undefined;
-}
-
-/**
- * The results of one broker. They are measured with the unmodified Java perf tools, or with ours if
- * there is no Java.
- */
-export interface BrokerFigures {
-  readonly broker: string;
-  readonly tool: string;
-  readonly startMs: number;
-  readonly runs: readonly ProduceRun[];
-  readonly consume: ConsumerFigures;
-  readonly residentBytes: number;
-  readonly peakBytes: number;
-  /** The broker's CPU time for all runs together. */
-  readonly cpuSeconds: number;
-}
-
-export interface ProduceRun {
-  readonly acks: string;
-  /** The producer commits a transaction this often. Undefined without transactions. */
-  readonly transactionMs?: number;
-  readonly figures: ProducerFigures;
-}
-
-/** The results of one perf tool with our broker. */
-export interface ToolFigures {
-  readonly tool: string;
-  readonly produce: ProducerFigures;
-  readonly consume: ConsumerFigures;
-}
-
-export interface ScalingFigures {
-  readonly broker: string;
-  readonly partitions: number;
-  readonly recordBytes: number;
-  readonly figures: ProducerFigures;
-}
-
 export interface TabFigures {
   readonly browser: string;
   /** The time from `kafka-server-start.sh` to "started". */
@@ -205,35 +130,4 @@ export interface TabFigures {
   readonly longestTaskMs: number;
   /** Three nodes in the tab, with three replicas and acks=all. */
   readonly cluster: ProducerFigures;
-}
-
-/** Three combined nodes and one producer, with acks=all and three replicas. */
-export interface ClusterFigures {
-  readonly cluster: string;
-  readonly tool: string;
-  readonly partitions: number;
-  /** Records per second of each measured run, in order. */
-  readonly runs: readonly number[];
-  /** The median run. */
-  readonly produce: ProducerFigures;
-  /** The memory of all three processes together, after the runs. */
-  readonly residentBytes: number;
-  /** The CPU time of all three processes together, for one run. */
-  readonly cpuSeconds: number;
-}
-
-/** Three combined nodes and many partitions with three replicas. */
-export interface ManyPartitionsFigures {
-  readonly cluster: string;
-  readonly partitions: number;
-  /** Time until the last response to CreateTopics. */
-  readonly createMs: number;
-  /** Time until every node knows that all replicas of all partitions are in sync. */
-  readonly inSyncMs: number;
-  /** Time from SIGKILL of the active controller until another node is the active controller. */
-  readonly failoverMs: number;
-  /** Time from SIGKILL of the active controller until its successor has created a topic. */
-  readonly firstChangeMs: number;
-  /** The memory of the largest process, before the kill. */
-  readonly residentBytesMax: number;
 }

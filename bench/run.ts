@@ -1,6 +1,6 @@
-// `npm run bench` compares this project with Apache Kafka 3.8.0 on this machine.
+// `npm run bench` compares this project with Apache Kafka 3.8.0 and 4.4.0 on this machine.
 // `npm run bench -- clusters tab` measures only these sections. It keeps the other sections.
-// `npm run bench -- quick` uses a tenth of the records and writes no files. Do not quote its
+// `npm run bench -- quick` makes one round of a tenth of the size and writes no files. Do not quote its
 // results. Without `quick`, a section is refused if the machine is busy before or after it.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
@@ -9,7 +9,7 @@ import { findApacheKafka, findApacheKafka4 } from '../src/testing/processes/apac
 import { exitOnSignals } from '../src/testing/processes/at-exit.ts';
 import { apacheKafkaLauncher, brokerlab } from '../src/testing/processes/broker-process.ts';
 import { projectRoot } from '../src/testing/project-root.ts';
-import { findKafkaStreams } from '../src/testing/streams/streams-process.ts';
+import { findKafkaStreams, type StreamsEngine } from '../src/testing/streams/streams-process.ts';
 import { measureBrokers } from './brokers.ts';
 import { measureClusters } from './cluster.ts';
 import { measureEmbedded } from './embedded.ts';
@@ -19,13 +19,13 @@ import { measureManyPartitions } from './many-partitions.ts';
 import { measureMonitor } from './monitor.ts';
 import { measureMonitorSearch } from './monitor-search.ts';
 import { measureMonitorTab } from './monitor-tab.ts';
-import { javaTool } from './perf-tools.ts';
+import { javaTool, ourTool } from './perf-tools.ts';
 import { untilQuiet } from './quiet-machine.ts';
 import { sectionNames, toMarkdown } from './report.ts';
 import type { BenchResults, BenchSections, Conditions, SectionName } from './results.ts';
 import { measureScaling } from './scaling.ts';
-import { measureStreams } from './streams.ts';
-import { measureSustained } from './sustained.ts';
+import { measureStreams, measureStreamsOnDisk } from './streams.ts';
+import { measureStreamsLimits } from './streams-limits.ts';
 import { measureTab } from './tab.ts';
 import { measureTabDisk } from './tab-disk.ts';
 import { measureTabStreams } from './tab-streams.ts';
@@ -34,6 +34,7 @@ import { measureTools } from './tools.ts';
 exitOnSignals();
 const isQuick = process.argv.includes('quick');
 const records = isQuick ? 100_000 : 1_000_000;
+const plan = isQuick ? { rounds: 1, seconds: 2 } : { rounds: 5, seconds: 20 };
 const words = process.argv.slice(2).filter((word) => word !== 'quick');
 const unknown = words.find((word) => !isSectionName(word));
 if (unknown !== undefined) {
@@ -43,37 +44,30 @@ if (unknown !== undefined) {
 const sections = words.length === 0 ? sectionNames : words.filter(isSectionName);
 const kafka = findApacheKafka({ fetch: true });
 if ('reason' in kafka) console.log(`Apache Kafka is left out: ${kafka.reason}.`);
-const oracle = 'reason' in kafka ? undefined : kafka;
+const newest = findApacheKafka4({ fetch: true });
+const launchers = [
+  brokerlab,
+  ...('reason' in kafka ? [] : [apacheKafkaLauncher(kafka)]),
+  ...('reason' in newest ? [] : [{ ...apacheKafkaLauncher(newest), name: 'Apache Kafka 4.4.0' }]),
+];
+const javaTools = 'reason' in kafka ? [] : [javaTool(kafka)];
+const [tool = ourTool()] = javaTools;
 
 const resultsFile = join(projectRoot, 'bench', 'results.json');
 const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Name]> } = {
-  brokers: () => measureBrokers(oracle, records),
-  sustained: () => {
-    const newest = findApacheKafka4({ fetch: true });
-    const launchers = [
-      brokerlab,
-      ...(oracle === undefined ? [] : [apacheKafkaLauncher(oracle)]),
-      ...('reason' in newest
-        ? []
-        : [{ ...apacheKafkaLauncher(newest), name: 'Apache Kafka 4.4.0' }]),
-    ];
-    const plan = isQuick ? { rounds: 1, seconds: 2 } : { rounds: 5, seconds: 20 };
-    return measureSustained(launchers, oracle && javaTool(oracle), plan);
-  },
-  clusters: () => measureClusters(oracle, records),
-  manyPartitions: () => measureManyPartitions(oracle, records / 100),
-  tools: () => measureTools(oracle, records),
-  scaling: () => measureScaling(oracle, records / 5),
+  brokers: () => measureBrokers(launchers, tool, plan),
+  clusters: () => measureClusters(launchers, tool, plan),
+  manyPartitions: () => measureManyPartitions(launchers, records / 100, plan),
+  tools: () => measureTools([ourTool(), ...javaTools], records, plan),
+  scaling: () => measureScaling(tool, records / 5),
   tab: () => measureTab(records),
   labStart: measureLabStart,
   tabDisk: () => measureTabDisk(records),
-  streams: () => {
-    const kafkaStreams = findKafkaStreams();
-    const load = { lines: 5 * records, keys: records };
-    return measureStreams('reason' in kafkaStreams ? undefined : kafkaStreams, load);
-  },
+  streams: () => measureStreams(javaEngines(), records, plan),
+  streamsOnDisk: () => measureStreamsOnDisk(javaEngines(), plan),
+  streamsLimits: () => measureStreamsLimits(records),
   tabStreams: () => measureTabStreams(records / 2),
-  groups: () => measureGroups(oracle, isQuick ? 20 : 100),
+  groups: () => measureGroups(launchers, isQuick ? 20 : 100, plan),
   embedded: measureEmbedded,
   monitor: () => measureMonitor(isQuick ? 100 : 1_000),
   monitorSearch: () => measureMonitorSearch(records),
@@ -102,6 +96,11 @@ function writeResults(): void {
   writeFileSync(resultsFile, `${JSON.stringify(all, null, 2)}\n`);
   writeFileSync(join(projectRoot, 'docs', 'PERFORMANCE.md'), toMarkdown(all));
   console.log('Wrote bench/results.json and docs/PERFORMANCE.md.');
+}
+
+function javaEngines(): StreamsEngine[] {
+  const java = findKafkaStreams();
+  return 'reason' in java ? [] : [java];
 }
 
 function conditionsNow(): Conditions {

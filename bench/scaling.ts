@@ -1,54 +1,61 @@
-import type { ApacheKafka } from '../src/testing/processes/apache-kafka.ts';
-import {
-  apacheKafkaLauncher,
-  type BrokerLauncher,
-  BrokerProcess,
-  brokerlab,
-} from '../src/testing/processes/broker-process.ts';
-import { javaTool, ourTool, type PerfTool, produce } from './perf-tools.ts';
-import type { ScalingFigures } from './results.ts';
+import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
+import { createTopics } from './create-topics.ts';
+import { type PerfTool, produce } from './perf-tools.ts';
+import { table } from './tables.ts';
+import { withRange } from './turns.ts';
 
-const partitionCounts = [1, 10, 100, 1000];
-const recordSizes = [100, 1024, 10_240, 102_400];
-const bytesMax = 200 * 1024 * 1024;
+const shapes = [
+  ...[1, 10, 100, 1000].map((partitions) => ({ partitions, recordBytes: 1024 })),
+  ...[100, 10_240, 102_400].map((recordBytes) => ({ partitions: 1, recordBytes })),
+];
+const rounds = 3;
 
-/** Measures throughput for 1 to 1,000 partitions and for records of 100 B to 100 KB. */
-export async function measureScaling(
-  kafka: ApacheKafka | undefined,
-  records: number,
-): Promise<ScalingFigures[]> {
-  const tool = kafka === undefined ? ourTool() : javaTool(kafka);
-  const measured = await measureBroker(brokerlab, tool, records);
-  if (kafka === undefined) return measured;
-  return [...measured, ...(await measureBroker(apacheKafkaLauncher(kafka), tool, records))];
+export interface ScalingFigures {
+  readonly tool: string;
+  /** The size of a run with records of 1 KiB. */
+  readonly records: number;
+  readonly shapes: readonly {
+    readonly partitions: number;
+    readonly recordBytes: number;
+    readonly recordsPerSecond: number[];
+  }[];
 }
 
-async function measureBroker(
-  launcher: BrokerLauncher,
-  tool: PerfTool,
-  records: number,
-): Promise<ScalingFigures[]> {
-  const shapes = [
-    ...partitionCounts.map((partitions) => ({ partitions, recordBytes: 1024 })),
-    ...recordSizes
-      .filter((recordBytes) => recordBytes !== 1024)
-      .map((recordBytes) => ({ partitions: 1, recordBytes })),
-  ];
-  const measured: ScalingFigures[] = [];
-  for (const { partitions, recordBytes } of shapes) {
-    const broker = await BrokerProcess.start(launcher, { 'num.partitions': String(partitions) });
-    const figures = await produce(tool, {
-      bootstrap: broker.bootstrap,
-      topic: 'scaled',
-      records: Math.min(records, Math.floor(bytesMax / recordBytes)),
-      recordBytes,
-      properties: ['acks=1'],
-    });
-    console.log(
-      `${launcher.name}, ${partitions} partitions, ${recordBytes} B: ${figures.megabytesPerSecond} MB/s`,
-    );
-    measured.push({ broker: launcher.name, partitions, recordBytes, figures });
+/** Measures our broker with 1 to 1,000 partitions and with records of 100 B to 100 KB. */
+export async function measureScaling(tool: PerfTool, records: number): Promise<ScalingFigures> {
+  const broker = await BrokerProcess.start();
+  const { bootstrap } = broker;
+  const rateOf = async ({ partitions, recordBytes }: (typeof shapes)[number]) => {
+    const topic = `partitions-${partitions}`;
+    await createTopics(bootstrap, [{ topic, numPartitions: partitions }]);
+    const count = Math.min(records, Math.floor((records * 1024) / recordBytes));
+    const run = { bootstrap, topic, records: count, recordBytes, properties: ['acks=1'] };
+    return (await produce(tool, run)).recordsPerSecond;
+  };
+  try {
+    await rateOf({ partitions: 1, recordBytes: 1024 });
+    const measured = shapes.map((shape) => ({ ...shape, recordsPerSecond: [] as number[] }));
+    for (let round = 0; round < rounds; round++)
+      for (const shape of measured) shape.recordsPerSecond.push(await rateOf(shape));
+    return { tool: tool.name, records, shapes: measured };
+  } finally {
+    await broker.kill('SIGKILL');
     await broker.dispose();
   }
-  return measured;
+}
+
+export function scalingSection({ tool, records, shapes }: ScalingFigures): string[] {
+  const rows = shapes.map(({ partitions, recordBytes, recordsPerSecond }) => [
+    partitions.toLocaleString('en'),
+    recordBytes.toLocaleString('en'),
+    withRange(recordsPerSecond),
+    withRange(recordsPerSecond.map((rate) => (rate * recordBytes) / 2 ** 20)),
+  ]);
+  return [
+    '## How the cost grows',
+    '',
+    `Our broker and the unmodified ${tool} producer, with acks=1. After a warm-up of the broker, the rows take ${rounds} turns. A run has ${records.toLocaleString('en')} records, or as many bytes in larger ones. Runs are short, so they include the producer's own warm-up.`,
+    '',
+    ...table(['partitions', 'record, B', 'records/s', 'MB/s'], rows),
+  ];
 }

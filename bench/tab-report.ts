@@ -17,7 +17,8 @@ export function tabSection(results: BenchResults): string[] {
     ['three nodes, three replicas, acks=all, records/s', tab.cluster.recordsPerSecond.toFixed(0)],
     ['three nodes: MB/s', tab.cluster.megabytesPerSecond.toFixed(1)],
   ];
-  return [`## In a browser tab (${tab.browser}, headless)`, '', ...table(['', 'tab'], rows)];
+  const method = `${tab.browser}, headless, on localhost. In a lab, our perf tool writes ${results.records.toLocaleString('en')} records to one broker, several times in a row. Then it writes to the three nodes of another lab once.`;
+  return ['## In a browser tab', '', method, '', ...table(['', 'tab'], rows)];
 }
 
 export function tabDiskSection(places: readonly RepeatedRuns[]): string[] {
@@ -27,7 +28,7 @@ export function tabDiskSection(places: readonly RepeatedRuns[]): string[] {
   return [
     '## Five performance tests in one lab',
     '',
-    '`npm run bench -- tabDisk`. The producer test runs five times on one topic with acks=1. Then the consumer test reads all records. Chromium has an ordinary profile. Its growth is the peak of the proportional set size of all its processes, sampled every second, minus the size before the lab starts. Node runs first. If its runs differ much, the ratio to its fastest run is the safer one.',
+    'The producer test runs five times on one topic with acks=1. Then the consumer test reads all records. Chromium has an ordinary profile. Its growth is the peak of the proportional set size of all its processes, sampled every second, minus the size before the lab starts. Node runs first. If its runs differ much, the ratio to its fastest run is the safer one.',
     '',
     ...table(
       [
@@ -85,7 +86,7 @@ export function labStartSection(sites: readonly LabStartFigures[]): string[] {
   return [
     '## From *Start lab* to a prompt',
     '',
-    `\`npm run bench -- labStart\`. Chromium opens the first lesson from localhost in a new profile. The mouse moves, and the click comes five seconds later. The two sites take turns, ${sites[0]?.promptMs.length} times.`,
+    `Chromium opens the first lesson from localhost in a new profile. The mouse moves, and the click comes five seconds later. The two sites take turns, ${sites[0]?.promptMs.length} times.`,
     '',
     ...table(headOf(sites.map(({ site }) => site)), rows),
   ];

@@ -1,24 +1,53 @@
-import type { ApacheKafka } from '../src/testing/processes/apache-kafka.ts';
 import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
-import { consume, javaTool, ourTool, produce } from './perf-tools.ts';
-import type { ToolFigures } from './results.ts';
+import { consume, type PerfTool, produce, recordBytes } from './perf-tools.ts';
+import { type Comparison, comparisonTable, cost, type Plan, rate, takeTurns } from './turns.ts';
 
-/** Measures our perf tools and the Java ones against our broker. */
+const measures = {
+  produce: rate('produce, records/s'),
+  latency99Ms: cost('produce, 99th percentile, ms'),
+  consume: rate('consume, records/s'),
+};
+
+export interface ToolFigures extends Comparison<typeof measures> {
+  readonly records: number;
+}
+
+/** Measures perf tools against our broker. */
 export async function measureTools(
-  kafka: ApacheKafka | undefined,
+  tools: readonly PerfTool[],
   records: number,
-): Promise<ToolFigures[]> {
-  const measured: ToolFigures[] = [];
-  for (const tool of [ourTool(), ...(kafka === undefined ? [] : [javaTool(kafka)])]) {
-    const broker = await BrokerProcess.start();
-    const { bootstrap } = broker;
-    const properties = ['acks=1'];
-    const run = { bootstrap, topic: 'test', records, recordBytes: 1024, properties };
-    const produced = await produce(tool, run);
-    const consumed = await consume(tool, run);
-    console.log(`${tool.name} tool: ${Math.round(produced.recordsPerSecond)} records/s`);
-    measured.push({ tool: tool.name, produce: produced, consume: consumed });
+  plan: Plan,
+): Promise<ToolFigures> {
+  const broker = await BrokerProcess.start();
+  let turn = 0;
+  const measure = async (tool: PerfTool) => {
+    const topic = `test-${turn++}`;
+    const run = {
+      bootstrap: broker.bootstrap,
+      topic,
+      records,
+      recordBytes,
+      properties: ['acks=1'],
+    };
+    const { recordsPerSecond, latency99Ms } = await produce(tool, run);
+    const read = await consume(tool, run);
+    return { produce: recordsPerSecond, latency99Ms, consume: read.recordsPerSecond };
+  };
+  try {
+    for (const tool of tools.slice(0, 1)) await measure(tool);
+    return { ...(await takeTurns(tools, plan, measure)), records };
+  } finally {
+    await broker.kill('SIGKILL');
     await broker.dispose();
   }
-  return measured;
+}
+
+export function toolsSection(figures: ToolFigures): string[] {
+  return [
+    '## Our perf tools beside the Java ones',
+    '',
+    `The tools take ${figures.rounds} turns on our broker, after a warm-up of the broker. Each writes ${figures.records.toLocaleString('en')} records to a new topic with acks=1, and reads them.`,
+    '',
+    ...comparisonTable(figures, measures),
+  ];
 }

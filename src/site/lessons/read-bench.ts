@@ -16,14 +16,21 @@ const benchSchema = z.object({
   measured: z.object({
     brokers: z.object({ date: z.string(), processor: z.string(), cores: z.number() }),
   }),
-  records: z.number(),
-  brokers: z.array(
-    z.object({
-      broker: z.string(),
-      startMs: z.number(),
-      runs: z.array(z.object({ acks: z.string(), figures: figuresSchema })),
-    }),
-  ),
+  brokers: z.object({
+    columns: z.array(
+      z.object({
+        name: z.string(),
+        turns: z.array(
+          z.object({
+            startMs: z.number(),
+            acks1: z.number(),
+            acks1LatencyAvgMs: z.number(),
+            acks1Latency99Ms: z.number(),
+          }),
+        ),
+      }),
+    ),
+  }),
   tab: z.union([
     z.object({ browser: z.string(), startMs: z.number(), produce: z.array(figuresSchema).min(1) }),
     z.object({ skipped: z.string() }),
@@ -50,7 +57,7 @@ export async function readBench(
 }
 
 function toTable(bench: Bench, say: (typeof words)['en' | 'zh']): BenchTable {
-  const columns = [...bench.brokers.flatMap(atAcksOne), ...inTab(bench, say)];
+  const columns = [...bench.brokers.columns.flatMap(atAcksOne), ...inTab(bench, say)];
   const row = (name: string, value: (column: Column) => number) => ({
     name,
     cells: columns.map((column) => Math.round(value(column)).toLocaleString('en-US')),
@@ -65,13 +72,20 @@ function toTable(bench: Bench, say: (typeof words)['en' | 'zh']): BenchTable {
       row(say.tail, (column) => column.figures.latency99Ms),
       row(say.start, (column) => column.startMs),
     ],
-    note: say.note(bench.records.toLocaleString('en-US'), `${processor}, ${cores}`, date),
+    note: say.note(`${processor}, ${cores}`, date),
   };
 }
 
-function atAcksOne({ broker, startMs, runs }: Bench['brokers'][number]): Column[] {
-  const run = runs.find((candidate) => candidate.acks === '1');
-  return run === undefined ? [] : [{ name: broker, startMs, figures: run.figures }];
+function atAcksOne({ name, turns }: Bench['brokers']['columns'][number]): Column[] {
+  const median = turns.toSorted((a, b) => a.acks1 - b.acks1)[Math.floor(turns.length / 2)];
+  if (median === undefined) return [];
+  const figures = {
+    recordsPerSecond: median.acks1,
+    megabytesPerSecond: median.acks1 / 1024,
+    latencyAvgMs: median.acks1LatencyAvgMs,
+    latency99Ms: median.acks1Latency99Ms,
+  };
+  return [{ name, startMs: median.startMs, figures }];
 }
 
 function inTab({ tab }: Bench, say: (typeof words)['en' | 'zh']): Column[] {
@@ -88,8 +102,8 @@ const words = {
     tail: '99th percentile, ms',
     start: 'start to ready, ms',
     tab: (browser: string) => `this broker in a tab (${browser})`,
-    note: (records: string, machine: string, date: string) =>
-      `kafka-producer-perf-test.sh, acks=1, ${records} records of 1,024 bytes, without a limit. ${machine} cores; measured on ${date}.`,
+    note: (machine: string, date: string) =>
+      `kafka-producer-perf-test.sh, acks=1, records of 1,024 bytes, without a limit. The run with the median rate. ${machine} cores; measured on ${date}.`,
   },
   zh: {
     rate: '条/秒',
@@ -97,7 +111,7 @@ const words = {
     tail: '第 99 百分位，ms',
     start: '启动到就绪，ms',
     tab: (browser: string) => `标签页中的这个 broker（${browser}）`,
-    note: (records: string, machine: string, date: string) =>
-      `kafka-producer-perf-test.sh，acks=1，${records} 条 1,024 字节的记录，不限速。${machine} 核；测于 ${date}。`,
+    note: (machine: string, date: string) =>
+      `kafka-producer-perf-test.sh，acks=1，每条记录 1,024 字节，不限速，取吞吐量居中的一次。${machine} 核；测于 ${date}。`,
   },
 } as const;

@@ -8,7 +8,6 @@ import { formatTopicPartition } from '../../client/connection/topic-partition.ts
 import { eventually } from '../clients/eventually.ts';
 import { localClientPorts } from '../local-node.ts';
 import { atExit } from '../processes/at-exit.ts';
-import { cpuSecondsOf } from '../processes/cpu-seconds.ts';
 import { residentMemoryOf } from '../processes/resident-memory.ts';
 import { projectRoot } from '../project-root.ts';
 import type { ApplicationName } from './applications.ts';
@@ -92,9 +91,10 @@ export class StreamsProcess {
     await this.#end('SIGKILL');
   }
 
-  /** The CPU time of the process so far. */
-  cpuSeconds(): number {
-    return cpuSecondsOf(this.#child.pid ?? 0);
+  /** Stops the process during `work`, which must be shorter than the session timeout. */
+  async frozenDuring(work: () => Promise<void>): Promise<void> {
+    this.#child.kill('SIGSTOP');
+    await work().finally(() => this.#child.kill('SIGCONT'));
   }
 
   peakBytes(): number {
