@@ -2,6 +2,7 @@ import { runProgram } from '../host/nodejs/run-program.ts';
 import { serverHost } from '../monitor/programs/efak-host.ts';
 import { efakPrograms } from '../monitor/programs/programs.ts';
 import { compileSchema } from '../server/efak/compile-schema.ts';
+import { openSqlite } from '../server/efak/open-sqlite.ts';
 import { postJson } from '../server/efak/post-json.ts';
 import { searchFor } from '../server/efak/search-for.ts';
 import { sendHttp } from '../server/efak/send-http.ts';
@@ -12,6 +13,7 @@ const programs = efakPrograms({
   sendHttp,
   searchFor,
   compileSchema,
+  openSqlite,
   sendMail: async (server, mail) =>
     (await import('../server/efak/send-mail.ts')).sendMail(server, mail),
   connectMysql: async (config) =>

@@ -28,6 +28,8 @@ export interface EfakHost {
   readonly sendMail?: SendMail;
   /** Undefined: `jdbc:mysql` is rejected. */
   readonly connectMysql?: (config: MysqlConfig) => Promise<SqlDatabase>;
+  /** Opens a file with the host's own SQLite. Without one, the database is in memory, in sql.js. */
+  readonly openSqlite?: (path: string) => SqlDatabase | undefined;
 }
 
 /**

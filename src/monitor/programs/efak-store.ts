@@ -72,7 +72,10 @@ async function openDatabase(
     throw new StoreError(text);
   }
   const path = inHome(database.path);
-  return SqliteDatabase.open(files, path, await readFile(files, `${home.path}/libs/sqlite.wasm`));
+  return (
+    host.openSqlite?.(path) ??
+    SqliteDatabase.open(files, path, await readFile(files, `${home.path}/libs/sqlite.wasm`))
+  );
 }
 
 /**

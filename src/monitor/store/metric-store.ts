@@ -70,9 +70,10 @@ export class MetricStore {
 
   /** Returns true if something was written and the database needs a flush. */
   async record(atMs: number, measurements: readonly Measurement[]): Promise<boolean> {
+    await this.#addSeries(measurements);
     const ids: (readonly [number, number])[] = [];
     for (const measurement of measurements) {
-      const id = await this.#idOf(measurement);
+      const id = this.#ids.get(keyOf(measurement));
       if (id !== undefined) ids.push([id, measurement.value]);
     }
     const rows: Tables['ke_points'][] = [];
@@ -145,20 +146,27 @@ export class MetricStore {
     });
   }
 
-  async #idOf(series: Omit<Measurement, 'value'>): Promise<number | undefined> {
-    const known = this.#ids.get(keyOf(series));
-    if (known !== undefined || seriesMax <= this.#ids.size) return known;
-    const { cluster, kind, name } = series;
-    await this.#db.insertInto('ke_series').values({ cluster, kind, name }).execute();
-    const row = await this.#db
-      .selectFrom('ke_series')
-      .select('id')
-      .where('cluster', '=', cluster)
-      .where('kind', '=', kind)
-      .where('name', '=', name)
-      .executeTakeFirstOrThrow();
-    this.#ids.set(keyOf(series), row.id);
-    return row.id;
+  /** In one transaction, because each commit waits for the disk. */
+  async #addSeries(measurements: readonly Measurement[]): Promise<void> {
+    const unknown = measurements.filter((each) => !this.#ids.has(keyOf(each)));
+    const distinct = new Map(unknown.map((each) => [keyOf(each), each]));
+    const added = [...distinct.values()].slice(0, Math.max(0, seriesMax - this.#ids.size));
+    if (added.length === 0) return;
+    const ids = new Map<string, number>();
+    await this.#db.transaction().execute(async (db) => {
+      for (const { cluster, kind, name } of added) {
+        await db.insertInto('ke_series').values({ cluster, kind, name }).execute();
+        const row = await db
+          .selectFrom('ke_series')
+          .select('id')
+          .where('cluster', '=', cluster)
+          .where('kind', '=', kind)
+          .where('name', '=', name)
+          .executeTakeFirstOrThrow();
+        ids.set(keyOf({ cluster, kind, name }), row.id);
+      }
+    });
+    for (const [key, id] of ids) this.#ids.set(key, id);
   }
 
   async #write(atMs: number, rows: readonly Tables['ke_points'][]): Promise<void> {

@@ -1,7 +1,13 @@
 /// <reference path="./sql-js.d.ts" />
 import initSqlJs, { type Database, type SqlJs } from 'sql.js/dist/sql-wasm-browser.js';
 import { type FileSystem, readFile, writeFileAtomically } from '../../base/file-system.ts';
-import { type SqlDatabase, type SqlResult, type SqlValue, StoreError } from './sql-database.ts';
+import {
+  notSqliteError,
+  type SqlDatabase,
+  type SqlResult,
+  type SqlValue,
+  StoreError,
+} from './sql-database.ts';
 
 /**
  * SQLite as WebAssembly, with its file in the machine's file system. Works the same on Node and in
@@ -91,7 +97,6 @@ function openDatabase(sqlite: SqlJs, path: string, content: Uint8Array | undefin
     check.free();
     return database;
   } catch (cause) {
-    const message = `${path} is not a SQLite database (${(cause as Error).message}). Move it to another folder to start with an empty one.`;
-    throw new StoreError(message, { cause });
+    throw notSqliteError(path, cause);
   }
 }

@@ -1,14 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../../host/nodejs/free-port.ts';
-import { NodeFileSystem } from '../../host/nodejs/node-file-system.ts';
 import type { ShownRule } from '../../monitor/alerts/alert-rule.ts';
-import { SqliteDatabase } from '../../monitor/store/sqlite-database.ts';
 import { connectMysql } from '../../server/efak/connect-mysql.ts';
+import { openSqlite } from '../../server/efak/open-sqlite.ts';
 import { EfakProcess } from '../efak/efak-process.ts';
 import { BrokerProcess } from '../processes/broker-process.ts';
 import { type MariaDb, startMariaDb } from '../processes/mariadb.ts';
@@ -70,10 +68,9 @@ async function auditOf(
   efak: EfakProcess,
   mariaDb: MariaDb | undefined,
 ): Promise<readonly string[]> {
-  const wasm = new Uint8Array(readFileSync(join(efak.home, 'libs', 'sqlite.wasm')));
   const database = mariaDb
     ? connectMysql(mariaDb.config)
-    : await SqliteDatabase.open(new NodeFileSystem(), join(efak.home, 'db', 'ke.db'), wasm);
+    : openSqlite(join(efak.home, 'db', 'ke.db'))!;
   const { rows } = await database.run('select detail from ke_audit', []);
   await database.close();
   return rows.map(({ detail }) => String(detail));
