@@ -12,8 +12,10 @@ import {
   takeTurns,
 } from './turns.ts';
 
+const topic = 'test';
 const partitions = 6;
-const warmUpRecordsPerSecond = 12_500;
+/** Three JVMs on two cores need this long to compile their code. */
+const warmUpRecordsPerSecond = 50_000;
 
 const measures = {
   produce: rate('acks=all, records/s'),
@@ -26,46 +28,67 @@ export interface ClusterFigures extends Comparison<typeof measures> {
   readonly tool: string;
 }
 
+interface Contestant {
+  readonly name: string;
+  readonly cluster: ClusterProcesses;
+  /** The size of the next run. */
+  records: number;
+}
+
 /** Measures three nodes on this machine, with three replicas and acks=all. */
 export async function measureClusters(
   launchers: readonly BrokerLauncher[],
   tool: PerfTool,
   plan: Plan,
 ): Promise<ClusterFigures> {
-  const measure = (launcher: BrokerLauncher) => measureTurn(launcher, tool, plan.seconds);
-  return { ...(await takeTurns(launchers, plan, measure)), tool: tool.name };
+  const clusters: Contestant[] = [];
+  try {
+    for (const launcher of launchers) {
+      const properties = { 'min.insync.replicas': '2' };
+      const cluster = await ClusterProcesses.start({ launcher, properties });
+      const contestant = {
+        name: launcher.name,
+        cluster,
+        records: warmUpRecordsPerSecond * plan.seconds,
+      };
+      clusters.push(contestant);
+      await createTopics(cluster.bootstrap, [
+        { topic, numPartitions: partitions, replicationFactor: 3 },
+      ]);
+      await measureTurn(contestant, tool, plan);
+    }
+    const measure = (contestant: Contestant) => measureTurn(contestant, tool, plan);
+    return { ...(await takeTurns(clusters, plan, measure)), tool: tool.name };
+  } finally {
+    for (const { cluster } of clusters) await cluster.dispose();
+  }
 }
 
 async function measureTurn(
-  launcher: BrokerLauncher,
+  contestant: Contestant,
   tool: PerfTool,
-  seconds: number,
+  { seconds }: Plan,
 ): Promise<Figures<typeof measures>> {
-  const properties = { 'min.insync.replicas': '2' };
-  const cluster = await ClusterProcesses.start({ launcher, properties });
+  const { cluster, records } = contestant;
   const nodes = cluster.nodeIds.map((id) => cluster.node(id));
-  try {
-    const { bootstrap } = cluster;
-    const topic = 'test';
-    await createTopics(bootstrap, [{ topic, numPartitions: partitions, replicationFactor: 3 }]);
-    const write = (records: number) =>
-      produce(tool, { bootstrap, topic, records, recordBytes, properties: ['acks=all'] });
-    const cpuSeconds = () => nodes.reduce((sum, node) => sum + node.cpuSeconds(), 0);
-    const warmUp = await write(warmUpRecordsPerSecond * seconds);
-    const records = Math.round(warmUp.recordsPerSecond * seconds);
-    const cpuBefore = cpuSeconds();
-    const { recordsPerSecond, latency99Ms } = await write(records);
-    const residentBytes = nodes.reduce((sum, node) => sum + node.memory().residentBytes, 0);
-    return {
-      produce: recordsPerSecond,
-      latency99Ms,
-      cpuSeconds: ((cpuSeconds() - cpuBefore) * 1e6) / records,
-      residentMegabytes: residentBytes / 2 ** 20,
-    };
-  } finally {
-    for (const node of nodes) await node.kill('SIGKILL');
-    await cluster.dispose();
-  }
+  const cpuSeconds = () => nodes.reduce((sum, node) => sum + node.cpuSeconds(), 0);
+  const cpuBefore = cpuSeconds();
+  const run = {
+    bootstrap: cluster.bootstrap,
+    topic,
+    records,
+    recordBytes,
+    properties: ['acks=all'],
+  };
+  const { recordsPerSecond, latency99Ms } = await produce(tool, run);
+  contestant.records = Math.round(recordsPerSecond * seconds);
+  const residentBytes = nodes.reduce((sum, node) => sum + node.memory().residentBytes, 0);
+  return {
+    produce: recordsPerSecond,
+    latency99Ms,
+    cpuSeconds: ((cpuSeconds() - cpuBefore) * 1e6) / records,
+    residentMegabytes: residentBytes / 2 ** 20,
+  };
 }
 
 export function clustersSection(figures: ClusterFigures): string[] {
@@ -73,7 +96,7 @@ export function clustersSection(figures: ClusterFigures): string[] {
   return [
     '## Three nodes on one machine',
     '',
-    `The clusters take ${rounds} turns, each with new processes and a warm-up. The unmodified ${tool} producer writes for about ${seconds} s, to ${partitions} partitions with three replicas and min.insync.replicas=2. All log directories are on one disk.`,
+    `After a warm-up of ${(warmUpRecordsPerSecond * seconds).toLocaleString('en')} records, the clusters take ${rounds} turns. The others stay up and idle. The unmodified ${tool} producer writes for about ${seconds} s, to ${partitions} partitions with three replicas and min.insync.replicas=2. All log directories are on one disk.`,
     '',
     ...comparisonTable(figures, measures),
   ];
