@@ -1,4 +1,5 @@
 import { programs } from '../cli/programs.ts';
+import { collectBuffersEarly } from '../host/nodejs/buffer-garbage.ts';
 import { runProgram } from '../host/nodejs/run-program.ts';
 
 /** Runs one of Kafka's tools in this process. Called by `sandboxes/kafka/bin/run.cjs`. */
@@ -8,5 +9,6 @@ export async function main(name: string, args: readonly string[]): Promise<void>
     process.stderr.write(`${name}: no such program in libs/; run npm run build:sandboxes\n`);
     process.exit(127);
   }
+  collectBuffersEarly();
   await runProgram(await load(), args);
 }

@@ -51,10 +51,15 @@ export interface LogCreation {
 const source = 'kafka.log.LogManager';
 /**
  * Memory for recent appends of all logs together. Followers are only milliseconds behind, so this is enough for them.
+ * With more, the buffers would live long enough to need a full garbage collection.
  */
-const recentAppendsBytesMax = 8_388_608;
+const recentAppendsBytesMax = 1_048_576;
 /** How long a directory counts as full after its disk has refused a write. */
 const fullMs = 300_000;
+/** A refused write after this long without one is logged again. */
+const fullAgainMs = 10_000;
+const fullAdvice =
+  'Producers and consumer groups cannot work. Free space, delete a topic, or lower its retention. Retention frees only whole segments.';
 
 /** All logs of a broker in all its log directories (kafka.log.LogManager). */
 export class LogManager {

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { assert } from '../../base/assert.ts';
 import type { Connection, ConnectionHandler, SocketAddress } from '../../base/network.ts';
+import { countBuffer } from './buffer-garbage.ts';
 import { toNetworkError } from './internal/errors.ts';
 
 /** One TCP socket as the Network port's connection. Node hands every chunk in a buffer of its own. */
@@ -26,7 +27,10 @@ export class NodeConnection implements Connection {
     assert(!this.#isStarted, 'a connection is started once');
     this.#isStarted = true;
     const socket = this.#socket;
-    socket.on('data', (chunk: Buffer) => handler.onData(chunk));
+    socket.on('data', (chunk: Buffer) => {
+      countBuffer(chunk.length);
+      handler.onData(chunk);
+    });
     socket.on('drain', () => handler.onDrain?.());
     socket.on('end', () => handler.onEnd?.());
     socket.on('close', () => handler.onClose(this.#error && toNetworkError(this.#error)));

@@ -17,6 +17,7 @@ import {
   type FileSystem,
   type RandomAccessFile,
 } from '../../base/file-system.ts';
+import { countBuffer } from './buffer-garbage.ts';
 import { DescriptorPool, type PooledFile } from './internal/descriptor-pool.ts';
 import { codeOf, toFileError } from './internal/errors.ts';
 import { SharedFlushes } from './internal/shared-flushes.ts';
@@ -167,6 +168,7 @@ class NodeFile implements RandomAccessFile {
   }
 
   #readFully(position: number, length: number): Uint8Array {
+    countBuffer(length);
     const bytes = Buffer.allocUnsafeSlow(length);
     const { descriptor } = this.#file;
     let filled = 0;
