@@ -46,12 +46,28 @@ export class AutoTopicCreation {
     const errorCode = errorNameOf(created?.errorCode ?? -1);
     if (errorCode === 'TOPIC_ALREADY_EXISTS') return;
     if (errorCode === 'NONE') this.#logger.log('INFO', source, `Auto-created topic ${name}`);
-    else this.#logFailure(name, `${errorCode}: ${created?.errorMessage ?? ''}`);
+    else {
+      const advice = errorCode === 'INVALID_REPLICATION_FACTOR' ? adviceFor(name) : '';
+      this.#logFailure(name, `${errorCode}: ${created?.errorMessage ?? ''}${advice}`);
+    }
   }
 
   #logFailure(name: string, reason: string): void {
     this.#logger.log('WARN', source, `Auto-creation of topic ${name} failed: ${reason}`);
   }
+}
+
+const replicationSettings: ReadonlyMap<string, string> = new Map([
+  ['__consumer_offsets', 'offsets.topic.replication.factor'],
+  [
+    '__transaction_state',
+    'transaction.state.log.replication.factor and transaction.state.log.min.isr',
+  ],
+]);
+
+function adviceFor(topic: string): string {
+  const setting = replicationSettings.get(topic) ?? 'default.replication.factor';
+  return ` Start more brokers, or lower ${setting}.`;
 }
 
 interface TopicSettings {

@@ -1,18 +1,24 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { createTopicsCall } from '../client/connection/api-calls.ts';
+import { createTopicsCall, listOffsetsCall } from '../client/connection/api-calls.ts';
+import { errorNameOf } from '../protocol/error-codes.ts';
 import { startTestCluster, type TestCluster } from '../testing/cluster.ts';
 import { NodeChannel } from './metadata/channel/node-channel.ts';
 
 /** How long a stopping controller waits for the other nodes to elect a new one. */
 const goodbyeMsMax = 5_000;
 
-async function createTopic(cluster: TestCluster, id: number, name: string): Promise<void> {
+function channelTo(cluster: TestCluster, id: number): NodeChannel {
   const channel = new NodeChannel(cluster.client(), {
     address: () => ({ host: `worker${id}`, port: 9092 }),
     clientId: 'test',
     requestTimeoutMs: 30_000,
   });
   onTestFinished(() => channel.dispose());
+  return channel;
+}
+
+async function createTopic(cluster: TestCluster, id: number, name: string): Promise<void> {
+  const channel = channelTo(cluster, id);
   const topics = [{ name, numPartitions: 1, replicationFactor: 2 }];
   const sent = channel.send(createTopicsCall, { topics, timeoutMs: 10_000 });
   expect((await cluster.run(sent)).topics).toMatchObject([{ name, errorCode: 0 }]);
@@ -69,4 +75,23 @@ test('a node whose disk is full at the end of its stop lets go of everything', a
   const { network } = cluster.client();
   const connecting = network.connect({ host: 'worker1', port: 9093 });
   await expect(cluster.run(connecting)).rejects.toThrow('ECONNREFUSED');
+});
+
+test('a topic that is created on a full disk reports a storage error until there is room', async () => {
+  const cluster = await startTestCluster();
+  const channel = channelTo(cluster, 1);
+  const errorOfTopic = async () => {
+    const topics = [{ name: 'late', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
+    const listed = await cluster.run(channel.send(listOffsetsCall, { replicaId: -1, topics }));
+    return errorNameOf(listed.topics[0]!.partitions[0]!.errorCode);
+  };
+  cluster.files.capacityBytes = cluster.files.usedBytes;
+  const topics = [{ name: 'late', numPartitions: 1, replicationFactor: 1 }];
+  await cluster.run(channel.send(createTopicsCall, { topics, timeoutMs: 10_000 }));
+  expect(await errorOfTopic()).toBe('KAFKA_STORAGE_ERROR');
+  expect(cluster.logLines.join('\n')).toContain('Retention frees only whole segments.');
+
+  cluster.files.capacityBytes = Number.POSITIVE_INFINITY;
+  await cluster.until(() => cluster.logLines.some((line) => line.includes('Leader late-0')), 5_000);
+  expect(await errorOfTopic()).toBe('NONE');
 });

@@ -372,15 +372,15 @@ export class LogManager {
   }
 
   #onFull(logDir: string): void {
-    if (!this.#isFull(logDir)) {
-      this.#log('ERROR', `No space left in ${logDir}. Delete a topic or lower its retention.`);
+    if (!this.#isFull(logDir, fullAgainMs)) {
+      this.#log('ERROR', `No space left in ${logDir}. ${fullAdvice}`);
     }
     this.#fullAtMs.set(logDir, this.#options.clock.monotonicMs());
   }
 
-  #isFull(logDir: string): boolean {
+  #isFull(logDir: string, withinMs = fullMs): boolean {
     const sinceMs = this.#fullAtMs.get(logDir);
-    return sinceMs !== undefined && this.#options.clock.monotonicMs() - sinceMs < fullMs;
+    return sinceMs !== undefined && this.#options.clock.monotonicMs() - sinceMs < withinMs;
   }
 
   #log(level: LogLevel, message: string, error?: unknown): void {

@@ -128,3 +128,19 @@ test('a follower takes the place of a consumer, and no consumer that of a follow
     session: null,
   });
 });
+
+test('a fetch that empties its session is served without one, as in Kafka', () => {
+  const { ask, cache } = lab();
+  const first = ask({ sessionEpoch: 0, topics: orders(0) });
+  if (first.kind !== 'full' || first.session === null) throw new TypeError('no session');
+  const { sessionId } = first.session;
+  const forgottenTopicsData = [{ topic: 'orders', partitions: [0] }];
+  expect(ask({ sessionId, sessionEpoch: 1, topics: orders(3), forgottenTopicsData })).toMatchObject(
+    {
+      kind: 'full',
+      session: null,
+      partitions: [{ fetchOffset: 3 }],
+    },
+  );
+  expect(cache.size).toBe(0);
+});

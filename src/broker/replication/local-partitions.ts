@@ -52,6 +52,11 @@ export class LocalPartitions {
     return this.#partitions.get(topic)?.get(partitionIndex);
   }
 
+  /** Returns whether a partition without a log here is ours, and the disk has had no room for it. */
+  waitsForRoom({ replicas }: PartitionRegistration): boolean {
+    return this.hasPostponed && replicas.includes(this.#host.localId);
+  }
+
   *all(): Generator<Partition> {
     for (const partitions of this.#partitions.values()) yield* partitions.values();
   }

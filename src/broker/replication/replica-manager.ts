@@ -220,7 +220,10 @@ export class ReplicaManager implements Disposable {
       return partition.isOffline ? refusal('KAFKA_STORAGE_ERROR') : partition;
     }
     const known = topicByName(this.#image, topic)?.partitions[partitionIndex];
-    return refusal(known === undefined ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'NOT_LEADER_OR_FOLLOWER');
+    if (known === undefined) return refusal('UNKNOWN_TOPIC_OR_PARTITION');
+    return refusal(
+      this.#partitions.waitsForRoom(known) ? 'KAFKA_STORAGE_ERROR' : 'NOT_LEADER_OR_FOLLOWER',
+    );
   }
 
   /** Returns a broker's epoch from the metadata, even if the broker is fenced. */

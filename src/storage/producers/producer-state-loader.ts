@@ -85,7 +85,9 @@ async function readInto(
     return true;
   } catch (error) {
     if (!(error instanceof CorruptFileError)) throw error;
-    logger.log('WARN', 'kafka.log.ProducerStateManager', `${error.message}; removing it`);
+    // A full disk leaves an empty file for each log. That is no damage.
+    if ((await files.stat(path))?.sizeBytes !== 0)
+      logger.log('WARN', 'kafka.log.ProducerStateManager', `${error.message}; removing it`);
     return false;
   }
 }
