@@ -31,5 +31,7 @@ function prepareV8(): Collect {
   // If the old generation has less room than the young one takes, a full collection follows each minor one.
   setFlagsFromString('--heap-growing-percent=150');
   setFlagsFromString('--expose-gc');
+  // Once glibc has freed a block of this size, it keeps that much for reuse. Otherwise each page would be mapped anew.
+  Buffer.allocUnsafeSlow(2 * bytesPerCollection);
   return runInNewContext('globalThis.gc ?? (() => {})') as Collect;
 }
