@@ -36,6 +36,8 @@ export function sqliteStateFolder(path: string): StateFolder {
 
 function openDatabase(database: DatabaseSync): StateDatabase {
   database.exec(schema);
+  // Reads share a transaction until the next write. Otherwise each would lock the file anew.
+  database.exec('BEGIN');
   const get = database.prepare('SELECT value FROM entries WHERE store = ? AND key = ?');
   const writeEntries = entryWriter(database);
   // With an optional limit in one statement, SQLite would scan to the end of the store.
@@ -101,12 +103,14 @@ function entryWriter(
 }
 
 function inTransaction(database: DatabaseSync, work: () => void): void {
-  database.exec('BEGIN');
+  database.exec('COMMIT; BEGIN');
   try {
     work();
     database.exec('COMMIT');
   } catch (error) {
     database.exec('ROLLBACK');
     throw error;
+  } finally {
+    database.exec('BEGIN');
   }
 }

@@ -4,8 +4,15 @@
  */
 export type BinaryKey = string;
 
+/** V8 passes a plain array as arguments much faster than a typed one. */
+const codesByLength = Array.from({ length: 65 }, (_, length) => Array.from({ length }, () => 0));
+
 export function toBinaryKey(bytes: Uint8Array): BinaryKey {
-  if (bytes.length <= 64) return String.fromCharCode.apply(null, bytes as unknown as number[]);
+  const codes = codesByLength[bytes.length];
+  if (codes !== undefined) {
+    for (let i = 0; i < codes.length; i++) codes[i] = bytes[i] as number;
+    return String.fromCharCode.apply(null, codes);
+  }
   let key = '';
   for (const byte of bytes) key += String.fromCharCode(byte);
   return key;

@@ -18,6 +18,8 @@ export class DiskBytes implements KeyValueBytes {
   #changes = new SortedMap();
   #values = new ValueSlab();
   #keyBytes = 0;
+  /** The changes that were written last. Their keys are likely to be read again. */
+  #written = { slots: new SortedMap(), values: new ValueSlab() };
   /** An aggregation reads a key, and its cache reads it again. */
   #lastRead: { readonly key: BinaryKey; readonly value: Uint8Array | null } | undefined;
 
@@ -39,8 +41,7 @@ export class DiskBytes implements KeyValueBytes {
   get(key: BinaryKey): Uint8Array | null {
     const slot = this.#changes.get(key);
     if (slot !== undefined) return this.#values.getOrNull(slot);
-    if (this.#lastRead?.key !== key)
-      this.#lastRead = { key, value: this.#database.get(this.#store, toBytes(key)) };
+    if (this.#lastRead?.key !== key) this.#lastRead = { key, value: this.#read(key) };
     return this.#lastRead.value;
   }
 
@@ -66,9 +67,10 @@ export class DiskBytes implements KeyValueBytes {
 
   /** Returns the changes since the last call. The caller writes them to the database. */
   takeUpdate(position: number | undefined): StoreUpdate {
-    const entries = entriesOf(this.#changes, this.#values);
+    const written = { slots: this.#changes, values: this.#values };
     this.clear();
-    return { store: this.#store, entries, position };
+    this.#written = written;
+    return { store: this.#store, entries: entriesOf(written.slots, written.values), position };
   }
 
   /** Forgets changes that are not on disk yet. */
@@ -77,6 +79,14 @@ export class DiskBytes implements KeyValueBytes {
     this.#values = new ValueSlab();
     this.#keyBytes = 0;
     this.#lastRead = undefined;
+    this.#written = { slots: new SortedMap(), values: new ValueSlab() };
+  }
+
+  #read(key: BinaryKey): Uint8Array | null {
+    const slot = this.#written.slots.get(key);
+    return slot === undefined
+      ? this.#database.get(this.#store, toBytes(key))
+      : this.#written.values.getOrNull(slot);
   }
 }
 

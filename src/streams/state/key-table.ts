@@ -17,7 +17,10 @@ export class KeyTable {
   readonly #keys = new ValueSlab();
   /** Without gaps. Deleting an entry moves the last one to its place. */
   #entries = new Int32Array(entriesMin * fieldCount);
-  /** The entries' numbers plus one, by hash with linear probing. At most half full. */
+  /**
+   * The entries' numbers plus one, by hash with linear probing. At most half full. The bits that no
+   * number needs are those of the hash, so that a search need not read the entries of other keys.
+   */
   #buckets = new Int32Array(2 * entriesMin);
   #size = 0;
   /** A store reads a key and then writes it. */
@@ -40,8 +43,8 @@ export class KeyTable {
     let entry = this.#entryIn(bucket);
     if (entry < 0) {
       entry = this.#size++;
-      this.#buckets[bucket] = entry + 1;
       this.#entries[entry * fieldCount + Field.hash] = this.#lastHash;
+      this.#fill(bucket, entry);
       this.#entries[entry * fieldCount + Field.key] = this.#keys.addKey(key);
     }
     this.#entries[entry * fieldCount + Field.value] = value;
@@ -57,8 +60,8 @@ export class KeyTable {
     this.#vacate(bucket);
     const last = --this.#size;
     if (entry !== last) {
-      this.#buckets[this.#probe(last, last)] = entry + 1;
       this.#entries.copyWithin(entry * fieldCount, last * fieldCount, (last + 1) * fieldCount);
+      this.#fill(this.#probe(last, last), entry);
     }
     return true;
   }
@@ -94,7 +97,7 @@ export class KeyTable {
     const mask = this.#buckets.length - 1;
     let bucket = hash & mask;
     for (let entry = this.#entryIn(bucket); 0 <= entry; entry = this.#entryIn(bucket)) {
-      const isSameHash = this.#read(entry, Field.hash) === hash;
+      const isSameHash = (((this.#buckets[bucket] as number) ^ hash) & ~mask) === 0;
       if (isSameHash && this.#keys.hasKey(this.#read(entry, Field.key), key)) break;
       bucket = (bucket + 1) & mask;
     }
@@ -119,7 +122,7 @@ export class KeyTable {
     for (let at = (gap + 1) & mask; 0 <= this.#entryIn(at); at = (at + 1) & mask) {
       const home = this.#read(this.#entryIn(at), Field.hash) & mask;
       if (((at - home) & mask) < ((at - gap) & mask)) continue;
-      this.#buckets[gap] = this.#entryIn(at) + 1;
+      this.#buckets[gap] = this.#buckets[at] as number;
       gap = at;
     }
     this.#buckets[gap] = 0;
@@ -130,13 +133,16 @@ export class KeyTable {
     entries.set(this.#entries);
     this.#entries = entries;
     this.#buckets = new Int32Array(2 * this.#buckets.length);
-    for (let entry = 0; entry < this.#size; entry++)
-      this.#buckets[this.#probe(entry, -1)] = entry + 1;
+    for (let entry = 0; entry < this.#size; entry++) this.#fill(this.#probe(entry, -1), entry);
     this.#lastKey = undefined;
   }
 
   #entryIn(bucket: number): number {
-    return (this.#buckets[bucket] as number) - 1;
+    return ((this.#buckets[bucket] as number) & (this.#buckets.length - 1)) - 1;
+  }
+
+  #fill(bucket: number, entry: number): void {
+    this.#buckets[bucket] = (this.#read(entry, Field.hash) & -this.#buckets.length) | (entry + 1);
   }
 
   #read(entry: number, field: number): number {

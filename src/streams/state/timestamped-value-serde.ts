@@ -51,7 +51,8 @@ const timestampedLongSerde: Serde<ValueAndTimestamp<number>> = {
 export function withTimestamp(value: Uint8Array, timestamp: number): Uint8Array {
   const bytes = new Uint8Array(timestampBytes + value.length);
   writeInt64(bytes, 0, timestamp);
-  bytes.set(value, timestampBytes);
+  if (inHeapBytesMax < bytes.length) bytes.set(value, timestampBytes);
+  else for (let i = 0; i < value.length; i++) bytes[timestampBytes + i] = value[i] as number;
   return bytes;
 }
 
