@@ -13,6 +13,7 @@ import type {
 import { scalingSection } from './scaling.ts';
 import { streamsOnDiskSection, streamsSection } from './streams.ts';
 import { streamsLimitsSection } from './streams-limits.ts';
+import { streamsRestoreSection } from './streams-restore.ts';
 import { labStartSection, tabDiskSection, tabSection, tabStreamsSection } from './tab-report.ts';
 import { table } from './tables.ts';
 import { toolsSection } from './tools.ts';
@@ -42,6 +43,7 @@ const writers: Readonly<Record<SectionName, (results: BenchResults) => string[]>
   tabDisk: ({ tabDisk = [] }) => tabDiskSection(tabDisk),
   streams: ({ streams }) => written(streams, streamsSection),
   streamsOnDisk: ({ streamsOnDisk }) => written(streamsOnDisk, streamsOnDiskSection),
+  streamsRestore: ({ streamsRestore }) => written(streamsRestore, streamsRestoreSection),
   streamsLimits: ({ streamsLimits }) => written(streamsLimits, streamsLimitsSection),
   tabStreams: ({ tabStreams }) => tabStreamsSection(tabStreams),
   monitor: ({ monitor }) => written(monitor, monitorSection),
@@ -66,10 +68,10 @@ function sectionOf(results: BenchResults, name: SectionName): string[] {
   return [heading, '', `\`npm run bench -- ${name}\`, ${textOf(conditions)}`, ...lines];
 }
 
-function textOf({ date, processor, cores, memoryGib, node, otherCores }: Conditions): string {
+function textOf({ date, processor, cores, memoryGib, node, load, otherCores }: Conditions): string {
   const others =
     otherCores === undefined
-      ? ''
+      ? ` Load average before: ${load?.toFixed(1) ?? 'unknown'}.`
       : ` Other programs used ${otherCores.toFixed(2)} cores before and after.`;
   return `on ${date}: ${processor}, ${cores} cores, ${memoryGib} GiB, Node ${node}.${others}`;
 }

@@ -4,8 +4,9 @@ import type { GroupFigures } from './groups.ts';
 import type { ManyPartitionsFigures } from './many-partitions.ts';
 import type { ProducerFigures } from './perf-tools.ts';
 import type { ScalingFigures } from './scaling.ts';
-import type { StreamsFigures, StreamsOnDiskFigures } from './streams.ts';
+import type { StreamsFigures } from './streams.ts';
 import type { StreamsLimitsFigures } from './streams-limits.ts';
+import type { StreamsRestoreFigures } from './streams-restore.ts';
 import type { ToolFigures } from './tools.ts';
 
 /** Only sections in `measured` have figures. */
@@ -24,6 +25,8 @@ export interface Conditions {
   readonly node: string;
   /** The cores that other programs used just before or just after, whichever is more. */
   readonly otherCores?: number | undefined;
+  /** The load average of the minute before. Results have it if they lack `otherCores`. */
+  readonly load?: number;
 }
 
 export type SectionName = keyof BenchSections;
@@ -38,7 +41,8 @@ export interface BenchSections {
   readonly labStart: readonly LabStartFigures[];
   readonly tabDisk: readonly RepeatedRuns[];
   readonly streams: StreamsFigures;
-  readonly streamsOnDisk: StreamsOnDiskFigures;
+  readonly streamsOnDisk: StreamsFigures;
+  readonly streamsRestore: StreamsRestoreFigures;
   readonly streamsLimits: StreamsLimitsFigures;
   readonly tabStreams: TabStreamsFigures | { readonly skipped: string };
   readonly groups: GroupFigures | { readonly skipped: string };

@@ -26,6 +26,7 @@ import type { BenchResults, BenchSections, Conditions, SectionName } from './res
 import { measureScaling } from './scaling.ts';
 import { measureStreams, measureStreamsOnDisk } from './streams.ts';
 import { measureStreamsLimits } from './streams-limits.ts';
+import { measureStreamsRestore } from './streams-restore.ts';
 import { measureTab } from './tab.ts';
 import { measureTabDisk } from './tab-disk.ts';
 import { measureTabStreams } from './tab-streams.ts';
@@ -63,8 +64,9 @@ const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Na
   tab: () => measureTab(records),
   labStart: measureLabStart,
   tabDisk: () => measureTabDisk(records),
-  streams: () => measureStreams(javaEngines(), records, plan),
+  streams: () => measureStreams(javaEngines(), plan),
   streamsOnDisk: () => measureStreamsOnDisk(javaEngines(), plan),
+  streamsRestore: () => measureStreamsRestore(javaEngines(), records, plan),
   streamsLimits: () => measureStreamsLimits(records),
   tabStreams: () => measureTabStreams(records / 2),
   groups: () => measureGroups(launchers, isQuick ? 20 : 100, plan),

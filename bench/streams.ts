@@ -1,13 +1,7 @@
-import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
 import type { ApplicationName } from '../src/testing/streams/applications.ts';
-import { type StreamsEngine, StreamsProcess } from '../src/testing/streams/streams-process.ts';
-import { createStreamsTopics, distinctKeys, lines, writeRecords } from './streams-input.ts';
-import {
-  bundleOurEngine,
-  type Store,
-  StreamsInstance,
-  streamsTimeoutMs,
-} from './streams-instance.ts';
+import type { StreamsEngine } from '../src/testing/streams/streams-process.ts';
+import { lines } from './streams-input.ts';
+import { bundleOurEngine, type Store, StreamsInstance } from './streams-instance.ts';
 import { type Comparison, comparisonTable, type Plan, rate, takeTurns } from './turns.ts';
 
 interface Workload {
@@ -20,54 +14,47 @@ interface Workload {
 const measures = {
   wordCount: rate('WordCount, lines/s'),
   windowedCount: rate('windowed count, lines/s'),
-  restore: rate('restore, records/s'),
   windowsOnDisk: rate('windowed count, lines/s'),
   sessionsOnDisk: rate('count in sessions, lines/s'),
 };
 
-type Rates = Comparison<typeof measures>;
-
-export interface StreamsFigures extends Rates {
-  readonly restoredKeys: number;
-}
-
-export type StreamsOnDiskFigures = Rates;
+export type StreamsFigures = Comparison<typeof measures>;
 
 /** Measures our engine and Kafka Streams with stores in memory. */
 export async function measureStreams(
   java: readonly StreamsEngine[],
-  restoredKeys: number,
   plan: Plan,
 ): Promise<StreamsFigures> {
   const engines = [await bundleOurEngine(), ...java];
   const inMemory = (application: ApplicationName, linesPerSecond: number) =>
     measureRates(engines, { application, store: 'in_memory', linesPerSecond }, plan);
-  const rates = merged(plan, {
+  return merged(plan, {
     wordCount: await inMemory('word-count', 40_000),
     windowedCount: await inMemory('windowed-count', 25_000),
-    restore: await measureRestore(engines, restoredKeys, plan),
   });
-  return { ...rates, restoredKeys };
 }
 
 /** Measures our engine with SQLite, and Kafka Streams with RocksDB. */
 export async function measureStreamsOnDisk(
   java: readonly StreamsEngine[],
   plan: Plan,
-): Promise<StreamsOnDiskFigures> {
+): Promise<StreamsFigures> {
   const engines = [await bundleOurEngine(), ...java];
   const onDisk = (application: ApplicationName, linesPerSecond: number) =>
     measureRates(engines, { application, store: 'rocksDB', linesPerSecond }, plan);
   return merged(plan, {
     windowsOnDisk: await onDisk('windowed-count', 12_000),
-    sessionsOnDisk: await onDisk('session-count', 3_500),
+    sessionsOnDisk: await onDisk('session-count', 2_500),
   });
 }
 
 type Columns = readonly { readonly name: string; readonly turns: readonly number[] }[];
 
 /** Puts measures that took their turns one after the other into one comparison. */
-function merged(plan: Plan, parts: { readonly [Name in keyof typeof measures]?: Columns }): Rates {
+function merged(
+  plan: Plan,
+  parts: { readonly [Name in keyof typeof measures]?: Columns },
+): StreamsFigures {
   const all = Object.entries(parts);
   const columns = (all[0]?.[1] ?? []).map(({ name, turns }, column) => ({
     name,
@@ -96,43 +83,6 @@ async function measureRates(
   }
 }
 
-/** An application without a changelog shows the time to start, which is subtracted. */
-async function measureRestore(
-  engines: readonly StreamsEngine[],
-  count: number,
-  plan: Plan,
-): Promise<Columns> {
-  const broker = await BrokerProcess.start();
-  const { bootstrap } = broker;
-  const startMsOf = async (engine: StreamsEngine, applicationId: string) => {
-    const startMs = performance.now();
-    const instance = new StreamsProcess(engine, 'word-count', {
-      'bootstrap.servers': bootstrap,
-      'application.id': applicationId,
-      'default.dsl.store': 'in_memory',
-    });
-    await instance.running(streamsTimeoutMs);
-    const tookMs = performance.now() - startMs;
-    await instance.kill();
-    return tookMs;
-  };
-  let turn = 0;
-  try {
-    await createStreamsTopics(bootstrap, ['input', 'output']);
-    const { columns } = await takeTurns(engines, plan, async (engine) => {
-      const applicationId = `restore-${turn++}`;
-      const changelog = `${applicationId}-counts-changelog`;
-      await createStreamsTopics(bootstrap, [changelog]);
-      await writeRecords(bootstrap, changelog, { recordAt: distinctKeys, count });
-      const emptyMs = await startMsOf(engine, `empty-${turn}`);
-      return (1000 * count) / ((await startMsOf(engine, applicationId)) - emptyMs);
-    });
-    return columns;
-  } finally {
-    await broker.dispose();
-  }
-}
-
 const methodOf = ({ rounds, seconds }: Plan) =>
   `Each engine runs an application with one thread, on our broker, and commits every second. After a warm-up, the two take ${rounds} turns. A turn lasts until the application has committed a new portion of lines, in about ${seconds} s. A line has five words, and there are four partitions.`;
 
@@ -140,13 +90,13 @@ export function streamsSection(figures: StreamsFigures): string[] {
   return [
     '## Stream processing with stores in memory',
     '',
-    `${methodOf(figures)} For the restore, a new process reads a changelog of ${figures.restoredKeys.toLocaleString('en')} keys. Its time to start without one is subtracted.`,
+    methodOf(figures),
     '',
     ...comparisonTable(figures, measures),
   ];
 }
 
-export function streamsOnDiskSection(figures: StreamsOnDiskFigures): string[] {
+export function streamsOnDiskSection(figures: StreamsFigures): string[] {
   return [
     '## Stream processing with stores on disk',
     '',
