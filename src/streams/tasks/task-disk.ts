@@ -2,8 +2,11 @@ import type { Clock } from '../../base/clock.ts';
 import { DiskBytes } from '../state/disk-bytes.ts';
 import type { StateDatabase } from '../state/state-database.ts';
 
-/** With fewer bytes of changes, a commit leaves the disk as it is. They can be restored from the changelog. */
-const changeBytesKept = 1_000_000;
+/**
+ * With fewer bytes of changes, a commit leaves the disk as it is. They can be restored from the
+ * changelog. A write costs a page for each place that it changes, so larger writes are cheaper.
+ */
+const changeBytesKept = 4_000_000;
 /** Only a commit can write changes to the disk. A thread commits early if it has more bytes of them. */
 const changeBytesMax = 24_000_000;
 
