@@ -73,10 +73,10 @@ describe('a store on disk', () => {
     store.put('a', value('1'));
     disk.save(() => 1, false);
     expect(store.size).toBe(0);
-    for (let i = 0; i < 10_000; i++) store.put(`k${i}`, value('1'));
-    disk.save(() => 10_001, false);
-    expect(store.size).toBe(10_001);
-    expect(disk.position('counts')).toBe(10_001);
+    for (let i = 0; i < 40_000; i++) store.put(`k${i}`, value('1'));
+    disk.save(() => 40_001, false);
+    expect(store.size).toBe(40_001);
+    expect(disk.position('counts')).toBe(40_001);
     disk.clear('counts');
     expect(store.get('a')).toBeNull();
     expect(disk.position('counts')).toBeUndefined();
