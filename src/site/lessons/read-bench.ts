@@ -57,7 +57,9 @@ export async function readBench(
 }
 
 function toTable(bench: Bench, say: (typeof words)['en' | 'zh']): BenchTable {
-  const columns = [...bench.brokers.columns.flatMap(atAcksOne), ...inTab(bench, say)];
+  // A second version of Apache Kafka would not fit beside the lab.
+  const brokers = bench.brokers.columns.slice(0, 2);
+  const columns = [...brokers.flatMap(atAcksOne), ...inTab(bench, say)];
   const row = (name: string, value: (column: Column) => number) => ({
     name,
     cells: columns.map((column) => Math.round(value(column)).toLocaleString('en-US')),
