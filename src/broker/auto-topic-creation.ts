@@ -58,9 +58,9 @@ export class AutoTopicCreation {
 }
 
 const replicationSettings: ReadonlyMap<string, string> = new Map([
-  ['__consumer_offsets', 'offsets.topic.replication.factor'],
+  [consumerOffsetsTopic, 'offsets.topic.replication.factor'],
   [
-    '__transaction_state',
+    transactionStateTopic,
     'transaction.state.log.replication.factor and transaction.state.log.min.isr',
   ],
 ]);
