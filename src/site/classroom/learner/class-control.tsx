@@ -14,12 +14,10 @@ import { texts } from './texts.ts';
 type Card = 'account' | 'question' | 'assignments' | 'news';
 
 const timer = new ClassTimer();
-const launchNote = tabNote('launched');
 /** The assignment that a learning platform has just started. The first page shows it, above the others. */
-const launched = launchNote.value;
-launchNote.value = '';
+const launched = takeLaunchedAssignment();
 /** What the learner has opened. */
-const opened = signal<Card | undefined>(launched === '' ? undefined : 'assignments');
+const opened = signal<Card | undefined>(launched === null ? undefined : 'assignments');
 /** The news that the learner has closed. Any other news opens the panel again. */
 const seen = tabNote('seen');
 const news = computed(() => {
@@ -64,6 +62,16 @@ export function showClassControl(): void {
   });
   render(<Control />, control);
   render(<Panel />, panel);
+}
+
+/** Removes the assignment from the address, so that a reload does not open the panel again. */
+function takeLaunchedAssignment(): string | null {
+  const address = new URL(location.href);
+  const id = address.searchParams.get('assignment');
+  if (id === null) return null;
+  address.searchParams.delete('assignment');
+  history.replaceState(history.state, '', address);
+  return id;
 }
 
 function closePanel(): void {

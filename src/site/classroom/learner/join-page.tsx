@@ -13,7 +13,6 @@ import { readClassItem, readClassToken, storeClassToken } from '../class-token.t
 import { part } from '../page-part.ts';
 import { refusalText } from '../refusal.ts';
 import { Button, type Fields, submitted } from '../shared-views.tsx';
-import { tabNote } from '../tab-note.ts';
 import { isDrill } from '../work/drill-work.ts';
 import { activateClass, type MyClass, readMyClasses, rememberClass } from './my-classes.ts';
 import { texts } from './texts.ts';
@@ -118,8 +117,9 @@ function LeftWork(): VNode | null {
 
 function toCourse(): void {
   const isLesson = linkedLesson !== undefined && !isDrill(linkedLesson);
-  if (linkedAssignment !== undefined) tabNote('launched').value = linkedAssignment;
-  location.replace(siteUrl(`${lang}/${isLesson ? `${linkedLesson}/` : ''}`));
+  // Not in sessionStorage: on a busy computer, Chrome shows the next page a storage without the last change.
+  const query = linkedAssignment === undefined ? '' : `?assignment=${linkedAssignment}`;
+  location.replace(siteUrl(`${lang}/${isLesson ? `${linkedLesson}/` : ''}`) + query);
 }
 
 function MyClasses(): VNode {
