@@ -7,7 +7,7 @@ import { LogManager } from '../storage/log-manager.ts';
 import { AutoTopicCreation } from './auto-topic-creation.ts';
 import type { BrokerServices } from './broker-services.ts';
 import type { KafkaConfig } from './config/kafka-config.ts';
-import { logConfigOf } from './config/log-config-of.ts';
+import { logConfigSource } from './config/log-config-of.ts';
 import { assembleCoordinators } from './coordinator-assembly.ts';
 import type { QuorumRequests } from './metadata/quorum-requests.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
@@ -110,7 +110,7 @@ function openLogs(
   return LogManager.open({
     ...ports,
     logDirs: config.logDirs,
-    configFor: (topic) => logConfigOf(controller.image, config, topic),
+    configFor: logConfigSource(controller, config),
     onLogDirFailure: (logDir, isLast) => {
       if (isLast || logDir === config.metadataLogDir) onLogDirFailure(logDir);
       else onFailure(logDir);

@@ -1,4 +1,4 @@
-import { FileError } from '../base/file-system.ts';
+import { FileError, type FileSystem } from '../base/file-system.ts';
 import { baseName, directoryName } from '../base/paths.ts';
 import { isNoSpace, undone } from './disk-full.ts';
 import { PartitionLog } from './log/partition-log.ts';
@@ -38,4 +38,22 @@ export async function createLog(
     await files.remove(folder);
     throw undone(error);
   }
+}
+
+/**
+ * Writes the `partition.metadata` that a log lacks after a crash during its creation. On a full disk, the next
+ * start tries again. Rejects with FileError.
+ */
+export async function completeLog(
+  files: FileSystem,
+  log: PartitionLog,
+  topicId: string,
+): Promise<PartitionLog> {
+  try {
+    await writeTopicId(files, log.folder, topicId);
+    await files.flushDirectory(log.folder);
+  } catch (error) {
+    if (!isNoSpace(error)) throw error;
+  }
+  return log;
 }

@@ -105,6 +105,20 @@ test('after a crash of the machine all that was flushed is there, offsets checkp
   expect(recovered?.highWatermark).toBe(2);
 });
 
+test('a log that a crash has left without its topic id gets it again', async () => {
+  const { files, start } = machine();
+  const creation = { topic: 't', partition: 0, topicId };
+  await (await start()).getOrCreate(creation);
+  await files.flushDirectory('/');
+  files.crash();
+  expect(await files.stat('/data/t-0/partition.metadata')).toBeUndefined();
+
+  await (await start()).getOrCreate(creation);
+  files.crash();
+
+  expect((await start()).logOf('t', 0)?.topicId).toBe(topicId);
+});
+
 test('after kill -9 everything written is there', async () => {
   const { start } = machine();
   const manager = await start();

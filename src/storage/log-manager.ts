@@ -5,7 +5,7 @@ import type { Logger, LogLevel } from '../base/logger.ts';
 import { directoryName } from '../base/paths.ts';
 import type { Random } from '../base/random.ts';
 import type { CompressionCodecs } from '../protocol/records/compression.ts';
-import { createLog, FolderTakenError } from './create-log.ts';
+import { completeLog, createLog, FolderTakenError } from './create-log.ts';
 import { DeletedLogs } from './deleted-logs.ts';
 import { DiskFullError } from './disk-full.ts';
 import type { DiskReserve } from './disk-reserve.ts';
@@ -134,7 +134,7 @@ export class LogManager {
     const key = name.toLowerCase();
     while (this.#creating.has(key)) await Promise.allSettled([this.#creating.get(key)]);
     const known = this.#logs.get(name);
-    if (known !== undefined) return known;
+    if (known?.topicId !== undefined) return known;
     const creating = this.#create(name, creation).finally(() => this.#creating.delete(key));
     this.#creating.set(key, creating);
     return await creating;
@@ -300,10 +300,14 @@ export class LogManager {
     }
   }
 
+  /** Also completes a log whose creation a crash has interrupted. */
   async #create(name: string, creation: LogCreation): Promise<PartitionLog> {
-    const logDir = creation.logDir ?? this.#emptiestDir();
+    const known = this.#logs.get(name);
+    const logDir = known ? this.logDirOf(known) : (creation.logDir ?? this.#emptiestDir());
     const folder = `${logDir}/${name}`;
     try {
+      if (known !== undefined)
+        return await completeLog(this.#options.files, known, creation.topicId);
       await this.#forgetDeleted(logDir);
       const config = this.#configFor(creation.topic);
       const log = await createLog(this.#contextOf(logDir), { ...creation, folder, config });

@@ -1,4 +1,4 @@
-import { type FileSystem, readTextFile, writeFileAtomically } from '../base/file-system.ts';
+import { type FileSystem, readTextFile } from '../base/file-system.ts';
 import { partitionMetadataName } from './log/log-file-names.ts';
 import { CorruptFileError } from './storage-errors.ts';
 
@@ -16,11 +16,21 @@ export async function readTopicId(files: FileSystem, folder: string): Promise<st
   return match[1];
 }
 
+/**
+ * Writes the file of a new log. It replaces nothing, so it needs no temporary file. Its name is flushed with that of
+ * the first segment.
+ */
 export async function writeTopicId(
   files: FileSystem,
   folder: string,
   topicId: string,
 ): Promise<void> {
   const content = new TextEncoder().encode(`version: 0\ntopic_id: ${topicId}`);
-  await writeFileAtomically(files, `${folder}/${partitionMetadataName}`, content);
+  const file = files.create(`${folder}/${partitionMetadataName}`);
+  try {
+    file.write(0, [content]);
+    await file.flush();
+  } finally {
+    await file.close();
+  }
 }

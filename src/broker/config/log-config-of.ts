@@ -11,8 +11,25 @@ import {
 } from './config-layers.ts';
 import type { KafkaConfig } from './kafka-config.ts';
 
-/** Returns a topic's log settings. Topic configs override broker configs, which override Kafka's defaults. */
-export function logConfigOf(image: MetadataImage, config: KafkaConfig, topic: string): LogConfig {
+/**
+ * Returns a function that gives a topic's log settings. It keeps its last answer, because all new partitions of a
+ * topic ask in a row.
+ */
+export function logConfigSource(
+  metadata: { readonly image: MetadataImage },
+  config: KafkaConfig,
+): (topic: string) => LogConfig {
+  let last: { image: MetadataImage; topic: string; settings: LogConfig } | undefined;
+  return (topic) => {
+    const { image } = metadata;
+    if (last?.image !== image || last.topic !== topic)
+      last = { image, topic, settings: logConfigOf(image, config, topic) };
+    return last.settings;
+  };
+}
+
+/** Topic configs override broker configs, which override Kafka's defaults. */
+function logConfigOf(image: MetadataImage, config: KafkaConfig, topic: string): LogConfig {
   const layers = brokerLayers(image, config);
   const values = new TopicValues(topicConfigOverrides(image, topic), layers);
   return {

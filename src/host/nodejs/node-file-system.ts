@@ -63,18 +63,20 @@ export class NodeFileSystem implements FileSystem {
     }
   }
 
-  async stat(path: string): Promise<FileStat | undefined> {
+  stat(path: string): Promise<FileStat | undefined> {
     try {
-      const status = await this.#system.stat(path);
-      return {
-        kind: status.isDirectory() ? 'directory' : 'file',
-        sizeBytes: status.size,
-        modifiedAtMs: status.mtimeMs,
-        mode: status.mode & 0o7777,
-      };
+      const status = this.#system.stat(path);
+      return Promise.resolve(
+        status && {
+          kind: status.isDirectory() ? 'directory' : 'file',
+          sizeBytes: status.size,
+          modifiedAtMs: status.mtimeMs,
+          mode: status.mode & 0o7777,
+        },
+      );
     } catch (error) {
-      if (codeOf(error) === 'ENOENT' || codeOf(error) === 'ENOTDIR') return undefined;
-      throw toFileError(error, path);
+      if (codeOf(error) === 'ENOTDIR') return Promise.resolve(undefined);
+      return Promise.reject(toFileError(error, path));
     }
   }
 
@@ -93,9 +95,7 @@ export class NodeFileSystem implements FileSystem {
   }
 
   makeDirectory(path: string): Promise<void> {
-    return attempt(path, async () => {
-      await this.#system.makeDirectory(path);
-    });
+    return attempt(path, () => Promise.resolve(this.#system.makeDirectory(path)));
   }
 
   rename(from: string, to: string): Promise<void> {
@@ -120,8 +120,9 @@ export class NodeFileSystem implements FileSystem {
   flushDirectory(path: string): Promise<void> {
     return attempt(path, async () => {
       // Windows cannot flush a folder. Kafka leaves this out there too.
-      if (this.#system.isWindows) await this.#system.stat(path);
-      else await this.#flushes.run(path);
+      if (!this.#system.isWindows) await this.#flushes.run(path);
+      else if (this.#system.stat(path) === undefined)
+        throw new FileError('ENOENT', path, 'no such folder');
     });
   }
 

@@ -1,5 +1,14 @@
-import { closeSync, type Dirent, fsync, openSync, renameSync, type Stats } from 'node:fs';
-import { mkdir, readdir, rm, stat } from 'node:fs/promises';
+import {
+  closeSync,
+  type Dirent,
+  fsync,
+  mkdirSync,
+  openSync,
+  renameSync,
+  type Stats,
+  statSync,
+} from 'node:fs';
+import { readdir, rm } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
 /** The calls of `node:fs` whose rules differ between systems. Tests replace them by a stand-in for Windows. */
@@ -8,9 +17,10 @@ export interface SystemCalls {
   open(path: string, flags: number): number;
   close(descriptor: number): void;
   rename(from: string, to: string): void;
-  stat(path: string): Promise<Stats>;
+  /** Returns undefined if nothing has this name. */
+  stat(path: string): Stats | undefined;
   list(path: string): Promise<readonly Dirent[]>;
-  makeDirectory(path: string): Promise<unknown>;
+  makeDirectory(path: string): void;
   remove(path: string): Promise<void>;
   flushDirectory(path: string): Promise<void>;
 }
@@ -22,9 +32,9 @@ export const systemCalls: SystemCalls = {
   open: (path, flags) => openSync(path, flags, 0o644),
   close: closeSync,
   rename: renameSync,
-  stat: (path) => stat(path),
+  stat: (path) => statSync(path, { throwIfNoEntry: false }),
   list: (path) => readdir(path, { withFileTypes: true }),
-  makeDirectory: (path) => mkdir(path, { recursive: true }),
+  makeDirectory: (path) => mkdirSync(path, { recursive: true }),
   remove: (path) => rm(path, { recursive: true, force: true }),
   async flushDirectory(path) {
     const descriptor = openSync(path, 'r');
