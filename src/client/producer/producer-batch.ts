@@ -41,8 +41,7 @@ export class ProducerBatch {
   sentAtMs = 0;
   baseSequence = -1;
   producerEpoch = -1;
-  readonly #callbacks: (SendCallback | undefined)[] = [];
-  readonly #contexts: number[] = [];
+  readonly #callbacks = new RecordCallbacks();
   #bytes: Uint8Array | undefined;
   /** The distance to the `order` of the next batch. Splitting halves it. */
   #orderSpan = 1;
@@ -66,7 +65,7 @@ export class ProducerBatch {
   }
 
   get recordCount(): number {
-    return this.#callbacks.length;
+    return this.#callbacks.count;
   }
 
   get isClosed(): boolean {
@@ -82,8 +81,7 @@ export class ProducerBatch {
   append(record: AppendedRecord, callback: SendCallback | undefined, context: number): boolean {
     const { timestamp, key, value, headers } = record;
     if (!this.builder.append(timestamp, key, value, headers)) return false;
-    this.#callbacks.push(callback);
-    this.#contexts.push(context);
+    this.#callbacks.add(callback, context);
     return true;
   }
 
@@ -137,7 +135,7 @@ export class ProducerBatch {
         order: this.order + (index * this.#orderSpan) / 2,
       });
       for (const [at, record] of part.entries())
-        half.append(record, this.#callbacks[start + at], this.#contexts[start + at] ?? 0);
+        half.append(record, ...this.#callbacks.at(start + at));
       const { producerId, producerEpoch, isTransactional } = sent;
       if (0 <= this.baseSequence) {
         const baseSequence = incrementSequence(this.baseSequence, start);
@@ -153,10 +151,40 @@ export class ProducerBatch {
 
   /** Calls the callbacks of all records. */
   complete(outcome: BatchOutcome): void {
-    const callbacks = this.#callbacks;
-    const contexts = this.#contexts;
-    for (let i = 0; i < callbacks.length; i++) callbacks[i]?.(outcome, i, contexts[i] ?? 0);
+    this.#callbacks.call(outcome);
   }
+}
+
+/** The callback and context of each record of a batch. The lists end where all further records have the same. */
+class RecordCallbacks {
+  count = 0;
+  readonly #callbacks: (SendCallback | undefined)[] = [];
+  readonly #contexts: number[] = [];
+
+  add(callback: SendCallback | undefined, context: number): void {
+    append(this.#callbacks, this.count, callback);
+    append(this.#contexts, this.count, context);
+    this.count += 1;
+  }
+
+  at(index: number): [callback: SendCallback | undefined, context: number] {
+    return [itemAt(this.#callbacks, index), itemAt(this.#contexts, index)];
+  }
+
+  call(outcome: BatchOutcome): void {
+    for (let i = 0; i < this.count; i++)
+      itemAt(this.#callbacks, i)?.(outcome, i, itemAt(this.#contexts, i));
+  }
+}
+
+function append<T>(list: T[], index: number, item: T): void {
+  if (0 < index && itemAt(list, index) === item) return;
+  while (list.length < index) list.push(itemAt(list, index));
+  list.push(item);
+}
+
+function itemAt<T>(list: readonly T[], index: number): T {
+  return list[Math.min(index, list.length - 1)] as T;
 }
 
 export interface AppendedRecord {

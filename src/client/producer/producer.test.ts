@@ -3,7 +3,7 @@ import { startTestCluster, type TestCluster } from '../../testing/cluster.ts';
 import { Admin } from '../admin/admin.ts';
 import { Consumer } from '../consumer/consumer.ts';
 import { Producer } from './producer.ts';
-import type { BatchOutcome } from './producer-batch.ts';
+import type { BatchOutcome, SendCallback } from './producer-batch.ts';
 
 const topic = 'events';
 const text = (value: string) => new TextEncoder().encode(value);
@@ -54,6 +54,23 @@ test('records come back in order, with their offsets', async () => {
   await cluster.run(producer.close());
   expect(offsets).toEqual(Array.from({ length: 500 }, (_, i) => i));
   expect(await readAll(cluster, 500)).toEqual(Array.from({ length: 500 }, (_, i) => `v${i}`));
+});
+
+test('each record of a batch gets its own callback and context, also where neighbours share them', async () => {
+  const cluster = await clusterWithTopic();
+  const producer = producerOf(cluster, { 'linger.ms': '1000' });
+  const calls: string[] = [];
+  const named =
+    (name: string): SendCallback =>
+    (_outcome, index, context) =>
+      calls.push(`${index}${name}${context}`);
+  const [a, b] = [named('a'), named('b')];
+  const callbacks = [undefined, a, a, a, b, undefined, undefined, a, a];
+  const contexts = [0, 0, 0, 7, 7, 7, 0, 3, 3];
+  for (const [at, callback] of callbacks.entries())
+    producer.send({ topic, value: text('v') }, callback, contexts[at]);
+  await cluster.run(producer.close());
+  expect(calls).toEqual(['1a0', '2a0', '3a7', '4b7', '7a3', '8a3']);
 });
 
 test('a broker that crashes and comes back gets each record once and in order (idempotence)', async () => {
