@@ -32,10 +32,12 @@ export async function measureStreamsLimits(keys: number): Promise<StreamsLimitsF
     });
   const callsOf = (application: ApplicationName, count: number) =>
     measure(application, { 'commit.interval.ms': '1000' }, (each) => each.rateOf(lines, count));
+  const inMemory: number[] = [];
+  for (let run = 0; run < 3; run++) inMemory.push(await peakOf('in_memory', keys));
   return {
     keys,
     peakBytes: {
-      inMemory: await peakOf('in_memory', keys),
+      inMemory: Math.max(...inMemory),
       onDisk: await peakOf('rocksDB', 10 * keys),
     },
     calls: {
@@ -56,7 +58,7 @@ export function streamsLimitsSection({ keys, peakBytes, calls }: StreamsLimitsFi
   return [
     '## Memory and asynchronous calls in stream processing',
     '',
-    'Our engine runs each application once, on our broker. The counts have default settings, and the peak is the resident memory of the process. A call is a timer.',
+    'Our engine runs on our broker. The count in memory shows the highest of three runs, and the other rows one run. The counts have default settings, and the peak is the resident memory of the process. A call is a timer.',
     '',
     ...table(['', 'Brokerlab'], rows),
   ];

@@ -30,6 +30,33 @@ const recordSizeMinBytes = 7;
 const noHeaders: readonly RecordHeader[] = [];
 const utf8 = new TextDecoder();
 
+/**
+ * Not an object literal. If a poll's records once outlive a garbage collection, V8 puts all later objects of the
+ * same literal into the old generation. That costs a stream application up to 100 MB.
+ */
+class PlainRecord implements DecodedRecord {
+  declare readonly offset: number;
+  declare readonly timestamp: number;
+  declare readonly key: Uint8Array | null;
+  declare readonly value: Uint8Array | null;
+  declare readonly headers: readonly RecordHeader[];
+
+  // biome-ignore lint/complexity/useMaxParams: an options object would be one more allocation for each record
+  constructor(
+    offset: number,
+    timestamp: number,
+    key: Uint8Array | null,
+    value: Uint8Array | null,
+    headers: readonly RecordHeader[],
+  ) {
+    this.offset = offset;
+    this.timestamp = timestamp;
+    this.key = key;
+    this.value = value;
+    this.headers = headers;
+  }
+}
+
 /** Decodes records one after another (DefaultRecord). Checks each length before using it. */
 export class RecordIterator implements IterableIterator<DecodedRecord, undefined> {
   readonly #bytes: Uint8Array;
@@ -129,7 +156,7 @@ export class RecordIterator implements IterableIterator<DecodedRecord, undefined
     }
     const { logAppendTime, baseTimestamp } = this.#source;
     const timestamp = logAppendTime < 0 ? baseTimestamp + timestampDelta : logAppendTime;
-    return { offset, timestamp, key, value, headers };
+    return new PlainRecord(offset, timestamp, key, value, headers);
   }
 
   #headers(end: number): readonly RecordHeader[] {

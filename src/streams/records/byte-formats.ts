@@ -19,35 +19,19 @@ export function encodeText(text: string): Uint8Array {
   return bytes;
 }
 
-/** Texts that were decoded lately, each at a place that its bytes determine. */
-const recentTexts: string[] = new Array<string>(4096).fill('');
-const recentLengthMax = 24;
+/** V8 passes a plain array as arguments much faster than a typed one. */
+const codesByLength = Array.from({ length: 33 }, (_, length) => Array.from({ length }, () => 0));
 
-/**
- * Decodes UTF-8. Keys and words repeat, and comparing the bytes with an earlier text is faster than
- * decoding them. Using the same string again also makes maps faster.
- */
+/** Decodes UTF-8. */
 export function decodeText(bytes: Uint8Array): string {
-  const { length } = bytes;
-  if (recentLengthMax < length) return decoder.decode(bytes);
-  let hash = length;
-  for (let i = 0; i < length; i++) hash = (Math.imul(hash, 31) + (bytes[i] ?? 0)) | 0;
-  const place = (hash ^ (hash >>> 12)) & (recentTexts.length - 1);
-  const recent = recentTexts[place] ?? '';
-  if (isSame(recent, bytes)) return recent;
-  const text = decoder.decode(bytes);
-  // Other texts than ASCII have fewer characters than bytes.
-  if (text.length === length) recentTexts[place] = text;
-  return text;
-}
-
-function isSame(text: string, bytes: Uint8Array): boolean {
-  const { length } = bytes;
-  if (text.length !== length) return false;
-  for (let i = 0; i < length; i++) {
-    if (text.charCodeAt(i) !== bytes[i]) return false;
+  const codes = codesByLength[bytes.length];
+  if (codes === undefined) return decoder.decode(bytes);
+  for (let i = 0; i < codes.length; i++) {
+    const code = bytes[i] as number;
+    if (0x7f < code) return decoder.decode(bytes);
+    codes[i] = code;
   }
-  return true;
+  return String.fromCharCode.apply(null, codes);
 }
 
 /** Writes a safe integer as an int64, big-endian. */

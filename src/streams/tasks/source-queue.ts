@@ -44,7 +44,8 @@ export class SourceQueue {
   /** The highest timestamp that was processed. -1 before the first record. */
   partitionTimeMs = -1;
   readonly #task: TaskContext;
-  #waiting: RawRecord[] = [];
+  /** Those before `#at` are removed, so that they do not outlive garbage collections. */
+  #waiting: (RawRecord | undefined)[] = [];
   #at = 0;
   #head: ConsumerRecord | undefined;
 
@@ -91,7 +92,7 @@ export class SourceQueue {
     while (this.#head === undefined && !this.#task.agenda.isBlocked) {
       const raw = this.#waiting[this.#at];
       if (raw === undefined) return undefined;
-      this.#at += 1;
+      this.#waiting[this.#at++] = undefined;
       const { topic, partition } = this;
       const { offset, timestamp } = raw;
       const headers = new Headers(raw.headers);
