@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { NodeFileSystem } from '../../host/nodejs/node-file-system.ts';
 import { readEfakConfig } from '../../monitor/config/efak-config.ts';
@@ -6,8 +6,8 @@ import { withTlsFiles } from '../../monitor/config/tls-files.ts';
 import { type StartedEfak, startEfak } from '../../monitor/programs/efak.ts';
 import { keHomeAt } from '../../monitor/programs/ke-home.ts';
 import { connectMysql } from '../../server/efak/connect-mysql.ts';
+import { openSqlite } from '../../server/efak/open-sqlite.ts';
 import { localClientPorts } from '../local-node.ts';
-import { projectRoot } from '../project-root.ts';
 
 /** Starts EFAK in this process, with real files and sockets. Its page is empty, unless `home` has one. */
 export async function startEfakOnNode(
@@ -16,9 +16,6 @@ export async function startEfakOnNode(
   isLab = true,
 ): Promise<StartedEfak> {
   mkdirSync(join(home, 'web'), { recursive: true });
-  mkdirSync(join(home, 'libs'));
-  const sqlite = join(projectRoot, 'node_modules/sql.js/dist/sql-wasm-browser.wasm');
-  cpSync(sqlite, join(home, 'libs', 'sqlite.wasm'));
   for (const name of ['app.js', 'style.css'])
     writeFileSync(join(home, 'web', name), '', { flag: 'a' });
   const ports = { ...localClientPorts(), files: new NodeFileSystem() };
@@ -28,6 +25,7 @@ export async function startEfakOnNode(
     host: {
       isLab,
       passwordIterations: 1_000,
+      openSqlite,
       connectMysql: (mysql) => Promise.resolve(connectMysql(mysql)),
     },
     home: keHomeAt(home),
