@@ -31,8 +31,8 @@ const noHeaders: readonly RecordHeader[] = [];
 const utf8 = new TextDecoder();
 
 /**
- * Not an object literal. If a poll's records once outlive a garbage collection, V8 puts all later objects of the
- * same literal into the old generation. That costs a stream application up to 100 MB.
+ * Not an object literal. V8 may put all objects of a literal into the old generation if many have outlived a garbage
+ * collection, as the records of a poll do.
  */
 class PlainRecord implements DecodedRecord {
   declare readonly offset: number;

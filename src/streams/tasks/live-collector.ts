@@ -4,6 +4,7 @@ import type { TopicPartition } from '../../client/connection/topic-partition.ts'
 import type { Producer } from '../../client/producer/producer.ts';
 import type { SendCallback } from '../../client/producer/producer-batch.ts';
 import type { ProducerRecord } from '../../client/producer/producer-record.ts';
+import type { RecordHeader } from '../../protocol/records/record-iterator.ts';
 import { StreamsException, TaskMigratedException } from '../records/exceptions.ts';
 import { isPromise } from '../records/promises.ts';
 import {
@@ -161,7 +162,7 @@ export class LiveCollector implements RecordCollector {
     if (this.#error !== undefined) return;
     const partition =
       output.partition ?? output.choosePartition?.(this.#partitionCounts.get(output.topic) ?? 0);
-    const record = toProducerRecord(output, partition ?? undefined);
+    const record = new SentRecord(output, partition ?? undefined);
     try {
       this.#begin();
       this.#producer.send(record, this.#callbackFor(record));
@@ -225,18 +226,29 @@ export class LiveCollector implements RecordCollector {
   }
 }
 
-/** Runs for each record, so it does not spread objects. */
-function toProducerRecord(record: OutputRecord, partition: number | undefined): ProducerRecord {
-  const { topic, key, value, timestamp } = record;
-  const headers = record.headers.toArray();
-  if (timestamp === null) {
-    return partition === undefined
-      ? { topic, key, value, headers }
-      : { topic, partition, key, value, headers };
+/**
+ * Not an object literal. V8 sometimes decides to put all objects of a literal into the old generation.
+ * Their keys and values then stay until a full collection, which takes 100 MB more in a cache flush.
+ */
+class SentRecord implements ProducerRecord {
+  declare readonly topic: string;
+  declare readonly key: Uint8Array | null;
+  declare readonly value: Uint8Array | null;
+  declare readonly headers: readonly RecordHeader[];
+  declare readonly partition?: number;
+  declare readonly timestamp?: number;
+
+  constructor(
+    { topic, key, value, headers, timestamp }: OutputRecord,
+    partition: number | undefined,
+  ) {
+    this.topic = topic;
+    this.key = key;
+    this.value = value;
+    this.headers = headers.toArray();
+    if (partition !== undefined) this.partition = partition;
+    if (timestamp !== null) this.timestamp = timestamp;
   }
-  return partition === undefined
-    ? { topic, key, value, timestamp, headers }
-    : { topic, partition, key, value, timestamp, headers };
 }
 
 /** Converts the error of a commit to a TaskMigratedException if another member may have the tasks. */
