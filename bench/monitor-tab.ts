@@ -80,9 +80,9 @@ async function untilChartMoves(page: Page, efak: Frame, records: number): Promis
  * and looks at the painted pixels.
  */
 function firstMove(timeoutMs: number): Promise<number> {
-  const canvas = document.querySelector('.chart canvas');
   /** The row of the line's right end. The line is green, axes and grid are grey. */
   const newestRow = () => {
+    const canvas = document.querySelector('.chart canvas');
     const { width, height } = canvas;
     const { data } = canvas.getContext('2d').getImageData(0, 0, width, height);
     for (let column = width - 1; 0 <= column; column -= 1) {
@@ -94,11 +94,14 @@ function firstMove(timeoutMs: number): Promise<number> {
     }
     return height;
   };
-  const restingRow = newestRow();
+  // The line of the last run may still be on its way down.
+  let restingRow = newestRow();
   const startMs = performance.now();
   return new Promise((resolve, reject) => {
     const look = () => {
-      if (newestRow() < restingRow - 3) resolve(Date.now());
+      const row = newestRow();
+      restingRow = Math.max(restingRow, row);
+      if (row < restingRow - 3) resolve(Date.now());
       else if (timeoutMs < performance.now() - startMs) reject(new Error('the chart did not move'));
       else requestAnimationFrame(look);
     };

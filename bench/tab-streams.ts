@@ -44,6 +44,7 @@ async function measureStarts(page: Page) {
     `kafka-console-consumer.sh ${bootstrap} --topic outputTopic --partition 0 --property print.key=true --property print.value=false\n`,
   ];
   await page.evaluate(`lab.type('worker1', ${JSON.stringify(clients.join(' '))})`);
+  await page.evaluate('lab.showPane("editor")');
   await page.locator('.cm-gutter-lint').waitFor({ state: 'attached' });
   const firstOutputMs: number[] = [];
   const afterEditMs: number[] = [];
