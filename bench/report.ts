@@ -68,10 +68,10 @@ function sectionOf(results: BenchResults, name: SectionName): string[] {
   return [heading, '', `\`npm run bench -- ${name}\`, ${textOf(conditions)}`, ...lines];
 }
 
-function textOf({ date, processor, cores, memoryGib, node, load, otherCores }: Conditions): string {
+function textOf({ date, processor, cores, memoryGib, node, otherCores }: Conditions): string {
   const others =
     otherCores === undefined
-      ? ` Load average before: ${load?.toFixed(1) ?? 'unknown'}.`
+      ? ''
       : ` Other programs used ${otherCores.toFixed(2)} cores before and after.`;
   return `on ${date}: ${processor}, ${cores} cores, ${memoryGib} GiB, Node ${node}.${others}`;
 }

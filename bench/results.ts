@@ -23,10 +23,8 @@ export interface Conditions {
   readonly cores: number;
   readonly memoryGib: number;
   readonly node: string;
-  /** The cores that other programs used just before or just after, whichever is more. */
+  /** The cores that other programs used just before or just after, whichever is more. A quick run has none. */
   readonly otherCores?: number | undefined;
-  /** The load average of the minute before. Results have it if they lack `otherCores`. */
-  readonly load?: number;
 }
 
 export type SectionName = keyof BenchSections;
