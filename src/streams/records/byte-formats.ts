@@ -19,8 +19,10 @@ export function encodeText(text: string): Uint8Array {
   return bytes;
 }
 
-/** V8 passes a plain array as arguments much faster than a typed one. */
-const codesByLength = Array.from({ length: 33 }, (_, length) => Array.from({ length }, () => 0));
+/** Arguments for `String.fromCharCode`. V8 passes a plain array much faster than a typed one. */
+export const codesByLength = Array.from({ length: 65 }, (_, length) =>
+  Array.from({ length }, () => 0),
+);
 
 /** Decodes UTF-8. */
 export function decodeText(bytes: Uint8Array): string {

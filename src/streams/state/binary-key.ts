@@ -1,11 +1,10 @@
+import { codesByLength } from '../records/byte-formats.ts';
+
 /**
  * A serialized key as a string with one character per byte. Such strings work as map keys and sort
  * like byte arrays in Java.
  */
 export type BinaryKey = string;
-
-/** V8 passes a plain array as arguments much faster than a typed one. */
-const codesByLength = Array.from({ length: 65 }, (_, length) => Array.from({ length }, () => 0));
 
 export function toBinaryKey(bytes: Uint8Array): BinaryKey {
   const codes = codesByLength[bytes.length];
