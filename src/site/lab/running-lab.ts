@@ -30,6 +30,12 @@ export interface EditHow {
   readonly isVi?: boolean;
   /** The line for the cursor, from 1. */
   readonly line?: number;
+  /** The end of a highlighted range that starts at `line`. */
+  readonly lastLine?: number;
+  /** Highlights the first line that contains this snippet. The keyboard focus stays where it is. */
+  readonly text?: string;
+  /** Extends the range to the next line that contains this snippet. */
+  readonly lastText?: string;
 }
 
 export interface LabPicture {

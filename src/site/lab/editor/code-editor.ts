@@ -11,7 +11,7 @@ import { HighlightStyle, StreamLanguage, syntaxHighlighting } from '@codemirror/
 import { properties } from '@codemirror/legacy-modes/mode/properties';
 import { shell } from '@codemirror/legacy-modes/mode/shell';
 import { highlightSelectionMatches, openSearchPanel, searchKeymap } from '@codemirror/search';
-import { Compartment, EditorState, type Extension } from '@codemirror/state';
+import { Compartment, EditorSelection, EditorState, type Extension } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -20,9 +20,13 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import type { EditHow } from '../running-lab.ts';
 import { type Diff, diffField, diffOf, setDiff } from './editor-diff.ts';
 import { obeyLock } from './editor-lock.ts';
 import { type LineNotes, notesField, setNotes } from './line-notes.ts';
+import { findLines, markedLinesField, markLines } from './marked-lines.ts';
+
+const lineHeightPx = 18;
 
 export interface CodeEditorOptions {
   readonly path: string;
@@ -62,11 +66,18 @@ export class CodeEditor {
     this.#view.focus();
   }
 
-  goToLine(number: number): void {
+  /** Highlights lines and scrolls to them. A range that is taller than the editor shows its start. */
+  goToLines(how: EditHow): void {
     const { doc } = this.#view.state;
-    const { from: anchor } = doc.line(Math.max(1, Math.min(doc.lines, number)));
-    const effects = EditorView.scrollIntoView(anchor, { y: 'nearest', yMargin: 40 });
-    this.#view.dispatch({ selection: { anchor }, effects });
+    const lines = findLines(doc, how);
+    if (lines === undefined) {
+      this.#view.dispatch({ effects: markLines.of(undefined) });
+      return;
+    }
+    const anchor = doc.line(lines.first).from;
+    const range = EditorSelection.range(doc.line(lines.last).to, anchor);
+    const scroll = EditorView.scrollIntoView(range, { y: 'nearest', yMargin: lineHeightPx });
+    this.#view.dispatch({ selection: { anchor }, effects: [markLines.of(lines), scroll] });
   }
 
   openSearch(): void {
@@ -166,6 +177,7 @@ export class CodeEditor {
       this.#checks.of([]),
       diffField,
       notesField,
+      markedLinesField,
       obeyLock(onLocked),
       theme,
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
@@ -228,7 +240,7 @@ const highlightStyle = HighlightStyle.define([
 const theme = EditorView.theme(
   {
     '&.cm-focused': { outline: 'none' },
-    '.cm-scroller': { fontFamily: 'var(--mono-face)', lineHeight: '19px' },
+    '.cm-scroller': { fontFamily: 'var(--mono-face)', lineHeight: `${lineHeightPx}px` },
     '.cm-content': { caretColor: 'var(--ink)' },
     '.cm-cursor': { borderLeftColor: 'var(--ink)' },
     '.cm-gutters': { background: 'none', color: 'var(--ink-soft)', border: 'none' },
@@ -240,6 +252,7 @@ const theme = EditorView.theme(
       color: 'var(--ink)',
       border: '1px solid var(--rule-strong)',
     },
+    '.cm-line.is-marked': { background: 'var(--accent-soft)' },
     '.cm-line.diff-added': {
       background: 'var(--accent-soft)',
       boxShadow: 'inset 3px 0 var(--accent)',

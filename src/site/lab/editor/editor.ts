@@ -60,11 +60,11 @@ export class Editor implements StepsEditor {
   }
 
   /** Opens a file for the learner. A path that does not exist yet is created when it is saved. */
-  async open(machine: string, path: string, { isVi, line }: EditHow = {}): Promise<void> {
+  async open(machine: string, path: string, how: EditHow = {}): Promise<void> {
     const editor = await this.show(machine, path);
-    if (isVi) await editor.useViKeys(true);
-    if (line !== undefined) editor.goToLine(line);
-    editor.focus();
+    if (how.isVi) await editor.useViKeys(true);
+    editor.goToLines(how);
+    if (how.text === undefined) editor.focus();
   }
 
   /** Brings a file into view, and leaves the keyboard's focus where it is. */
