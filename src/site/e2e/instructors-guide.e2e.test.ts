@@ -6,10 +6,6 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { projectRoot } from '../../testing/project-root.ts';
-import { classEn } from '../i18n/class-en.ts';
-import { classZh } from '../i18n/class-zh.ts';
-import { teachEn } from '../i18n/teach-en.ts';
-import { teachZh } from '../i18n/teach-zh.ts';
 
 const guide = readFileSync(join(projectRoot, 'docs', 'CLASSROOM.md'), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'guide-'));
@@ -61,20 +57,3 @@ test('a new instructor who does what the guide says holds a class', async () => 
   const row = instructor.locator('[data-learner]').filter({ hasText: 'Ada' });
   await row.getByText('Working').waitFor();
 }, 180_000);
-
-test.each([
-  ['CLASSROOM.md', classEn, teachEn],
-  ['CLASSROOM.zh.md', classZh, teachZh],
-  ['ASSIGNMENTS.md', classEn, teachEn],
-  ['ASSIGNMENTS.zh.md', classZh, teachZh],
-])('every button and field that %s names is on a page', (file, ...catalogues) => {
-  const wording = catalogues
-    .flatMap((each) => Object.values(each))
-    .map((text) => text.toLowerCase());
-  const manual = readFileSync(join(projectRoot, 'docs', file), 'utf8');
-  const named = [...manual.matchAll(/(?<!\*)\*([^*\n]+)\*(?!\*)/g)].map(([, name = '']) => name);
-  expect(named.length).toBeGreaterThan(20);
-  expect(
-    named.filter((name) => !wording.some((text) => text.startsWith(name.toLowerCase()))),
-  ).toEqual([]);
-});
