@@ -19,10 +19,10 @@ import { VirtualClock } from '../../host/virtual/virtual-clock.ts';
 import { VirtualNetwork } from '../../host/virtual/virtual-network.ts';
 import { VirtualProcess } from '../../host/virtual/virtual-process.ts';
 import { VirtualScheduler } from '../../host/virtual/virtual-scheduler.ts';
-import { commandTable } from '../../shell/commands/command-table.ts';
 import { emptySource } from '../../shell/pipe.ts';
 import { runShell } from '../../shell/shell.ts';
 import type { ChildProcess, ShellHost, SpawnCommand } from '../../shell/shell-host.ts';
+import { loadShell } from './load-shell.ts';
 
 export interface VirtualLabPlan {
   readonly seed: number;
@@ -66,8 +66,7 @@ export class VirtualLab {
 
   static async boot({ seed, files, programs }: VirtualLabPlan): Promise<VirtualLab> {
     const lab = new VirtualLab(seed);
-    // Loading takes real time, and virtual time must not advance meanwhile.
-    await Promise.all([...commandTable.values()].map((load) => load()));
+    await loadShell();
     for (const [path, load] of Object.entries(programs)) lab.#programs.set(path, await load());
     const executables = Object.keys(programs).map((path) => [path, '#!/usr/bin/env node\n']);
     for (const [machine, own] of Object.entries(files)) {

@@ -10,7 +10,6 @@ import {
 } from '../../base/program.ts';
 import { MemoryFileSystem } from '../../host/virtual/memory-file-system.ts';
 import { SeededRandom } from '../../host/virtual/seeded-random.ts';
-import { commandTable } from '../../shell/commands/command-table.ts';
 import { emptySource } from '../../shell/pipe.ts';
 import { runShell } from '../../shell/shell.ts';
 import type {
@@ -22,6 +21,7 @@ import type {
   Terminal,
 } from '../../shell/shell-host.ts';
 import { BusyTime } from '../processes/busy-time.ts';
+import { loadShell } from './load-shell.ts';
 
 /** A program of the test. On a real machine, `node` would run it. */
 export type TestProgram = (
@@ -107,9 +107,7 @@ export class VirtualShellHost implements ShellHost {
     for (const path of ['/home/learner', '/tmp', '/opt/kafka/bin', '/usr/bin']) {
       await this.files.makeDirectory(path);
     }
-    // Loads all commands first. Loading takes real time, and virtual time must not advance
-    // meanwhile.
-    await Promise.all([...commandTable.values()].map((load) => load()));
+    await loadShell();
     return this;
   }
 
