@@ -1,5 +1,7 @@
-// Fails with advice if there is no Chromium and none can be installed.
-import { chromiumAdvice, getChromium } from '../src/integration/find-chromium.ts';
+// Fails with advice if there is no Chromium.
+import { chromium } from 'playwright-core';
+import { findChromium } from '../src/integration/find-chromium.ts';
 import { fail } from './lib.mjs';
 
-if (getChromium() === undefined) fail(chromiumAdvice);
+const found = findChromium(chromium);
+if ('reason' in found) fail(found.reason);

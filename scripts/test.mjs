@@ -27,7 +27,7 @@ installIfNeeded();
 if (suites.some((name) => name !== 'unit')) buildSandboxesIfNeeded();
 if (has('check')) node('scripts/check.mjs');
 if (has('e2e', 'journeys', 'install', 'lessons')) {
-  node('scripts/get-chromium.ts');
+  node('scripts/require-chromium.ts');
   buildSiteIfNeeded();
 }
 if (has('interop')) node('scripts/fetch-apache-kafka.ts');

@@ -10,13 +10,12 @@
 // learners do, in an ordinary profile. `--webcontainer` runs the labs on a stand-in for that service.
 // `--layout` measures each step's panes after the lesson. `--phone` taps through it at 390 px.
 
-import { chromiumAdvice, getChromium } from '../../src/integration/find-chromium.ts';
 import { proveStep } from '../../src/integration/prove-step.ts';
 import { findLabFile } from '../../src/integration/prove-ways.ts';
 import { createSiteServer } from '../../src/server/site-server.ts';
 import { problemsOf } from '../../src/testing/browser/axe-problems.ts';
 import { doWithInterruptions, terminalEnds } from '../../src/testing/browser/interrupted-lesson.ts';
-import { buildSandboxesIfNeeded, buildSiteIfNeeded, fail, root } from '../lib.mjs';
+import { buildSandboxesIfNeeded, buildSiteIfNeeded, fail, root, run } from '../lib.mjs';
 import { doClumsily } from './clumsy-learner.mjs';
 import { launchBrowser } from './lesson-browser.mjs';
 import { desktop, takePictures } from './lesson-pictures.mjs';
@@ -43,7 +42,7 @@ const ofChromium = process.argv.find((flag) =>
   /^--(text|clumsy|screenshots|plain-http|webcontainer|layout|phone)/.test(flag),
 );
 if (!isChromium && ofChromium !== undefined) fail(`${ofChromium} needs Chromium.`);
-if (isChromium && getChromium() === undefined) fail(chromiumAdvice);
+if (isChromium) run(process.execPath, ['scripts/require-chromium.ts']);
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();
 const server = createSiteServer({ classServers }).listen(0, '127.0.0.1');

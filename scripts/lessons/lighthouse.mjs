@@ -4,9 +4,9 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { chromiumAdvice, getChromium } from '../../src/integration/find-chromium.ts';
 import { createSiteServer } from '../../src/server/site-server.ts';
-import { buildSandboxesIfNeeded, buildSiteIfNeeded, fail, root } from '../lib.mjs';
+import { chromiumPath } from '../../src/testing/browser/chromium.ts';
+import { buildSandboxesIfNeeded, buildSiteIfNeeded, root } from '../lib.mjs';
 
 const limits = { performance: 95, accessibility: 100 };
 /** The start pages, the first and the longest lesson, one with charts and one with programs. */
@@ -24,7 +24,7 @@ const defaultPaths = [
 const paths = 2 < process.argv.length ? process.argv.slice(2) : defaultPaths;
 const folder = join(root, 'build', 'lighthouse');
 
-const chromium = getChromium() ?? fail(chromiumAdvice);
+const chromium = chromiumPath();
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();
 mkdirSync(folder, { recursive: true });

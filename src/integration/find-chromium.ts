@@ -1,9 +1,7 @@
-// Finds a Chromium for checks and tests: CHROMIUM_PATH, the system's, or the one in Playwright's cache. As
-// root on Debian, it can also be installed with apt-get.
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import type { BrowserType } from 'playwright-core';
 
 const systemPaths = [
   '/usr/bin/chromium',
@@ -17,36 +15,37 @@ const systemPaths = [
   'C:/Program Files (x86)/Microsoft/Edge/Application/msedge.exe',
 ];
 
-export const chromiumAdvice =
-  'No Chromium found. Install one (Debian: apt-get install chromium; elsewhere: npx playwright install chromium), or set CHROMIUM_PATH.';
-
-/** Returns the path of a Chromium, or undefined. Installs nothing. */
-export function findChromium(): string | undefined {
+/**
+ * Finds a Chromium for all tests and commands: CHROMIUM_PATH, the system's, or Playwright's.
+ * Installs nothing. Without one, returns what the user can do about it.
+ */
+export function findChromium(
+  playwright: Pick<BrowserType, 'executablePath'>,
+  installed: readonly string[] = systemPaths,
+): { readonly path: string } | { readonly reason: string } {
   const named = process.env['CHROMIUM_PATH'];
-  if (named !== undefined && existsSync(named)) return named;
-  return systemPaths.find((path) => existsSync(path)) ?? findInPlaywrightCache();
-}
-
-/** Like `findChromium`, but installs Debian's package if this process has the rights. */
-export function getChromium(): string | undefined {
-  const found = findChromium();
-  if (found !== undefined) return found;
-  if (process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')) {
-    process.stdout.write('Installing Chromium (apt-get install chromium) …\n');
-    spawnSync('apt-get', ['update', '-qq'], { stdio: 'inherit' });
-    spawnSync('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium'], {
-      stdio: 'inherit',
-      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
-    });
+  if (named) {
+    return existsSync(named)
+      ? { path: named }
+      : { reason: `CHROMIUM_PATH is ${named}, which does not exist. Correct it or unset it.` };
   }
-  return findChromium();
+  const candidates = [...installed, playwright.executablePath(), ...ofOtherPlaywrights()];
+  const path = candidates.find((each) => existsSync(each));
+  if (path !== undefined) return { path };
+  return {
+    reason:
+      'No Chromium found. Install Chrome or Chromium (Debian: apt-get install chromium), run `npx playwright-core install chromium`, or set CHROMIUM_PATH.',
+  };
 }
 
-function findInPlaywrightCache(): string | undefined {
+/** Where other versions of Playwright install Chromium on Linux, the newest first. */
+function ofOtherPlaywrights(): readonly string[] {
   const cache =
     process.env['PLAYWRIGHT_BROWSERS_PATH'] ?? join(homedir(), '.cache', 'ms-playwright');
-  if (!existsSync(cache)) return undefined;
-  const folders = readdirSync(cache).filter((name) => name.startsWith('chromium-'));
-  const candidates = folders.sort().map((name) => join(cache, name, 'chrome-linux', 'chrome'));
-  return candidates.reverse().find((path) => existsSync(path));
+  const versions = existsSync(cache) ? readdirSync(cache).sort().reverse() : [];
+  return versions
+    .filter((name) => name.startsWith('chromium-'))
+    .flatMap((name) =>
+      ['chrome-linux64', 'chrome-linux'].map((os) => join(cache, name, os, 'chrome')),
+    );
 }

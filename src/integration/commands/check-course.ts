@@ -12,7 +12,7 @@ import { packageRoot } from '../../server/package-root.ts';
 import { StartError } from '../../server/server-settings.ts';
 import { createSiteServer } from '../../server/site-server.ts';
 import { findPackage } from '../author-packages.ts';
-import { chromiumAdvice, findChromium } from '../find-chromium.ts';
+import { findChromium } from '../find-chromium.ts';
 import { callLab, type LabPage } from '../lab-page.ts';
 import { proveStep } from '../prove-step.ts';
 import { findLabFile } from '../prove-ways.ts';
@@ -27,9 +27,13 @@ export const checkCourse: Command = {
   operands: '[WORDS OF A LESSON’S ADDRESS]',
   flags: { site: ['DIR', 'checks a course that is built already'] },
   async run(args) {
-    const executablePath = findChromium();
-    if (executablePath === undefined) throw new StartError(chromiumAdvice);
-    if (!args.has('site')) await build(args.operands);
+    if (!args.has('site')) requireLessons(args.operands);
+    const { chromium }: typeof import('playwright-core') = createRequire(import.meta.url)(
+      installed('playwright-core'),
+    );
+    const found = findChromium(chromium);
+    if ('reason' in found) throw new StartError(found.reason);
+    if (!args.has('site')) await build();
     const site = readBuiltSite(resolve(args.text('site') ?? buildFolder));
     const lessons = site.lessons.filter(({ url }) =>
       args.operands.every((word) => url.includes(word)),
@@ -42,10 +46,7 @@ export const checkCourse: Command = {
     const server = createSiteServer({ site }).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const { chromium }: typeof import('playwright-core') = createRequire(import.meta.url)(
-      installed('playwright-core'),
-    );
-    const browser = await chromium.launch({ executablePath });
+    const browser = await chromium.launch({ executablePath: found.path });
     const results: boolean[] = [];
     for (const lesson of lessons) {
       const isFirstLanguage = lessons.find(({ id }) => id === lesson.id) === lesson;
@@ -59,10 +60,13 @@ export const checkCourse: Command = {
   },
 };
 
-async function build(words: readonly string[]): Promise<void> {
+function requireLessons(words: readonly string[]): void {
   if (!existsSync('lessons'))
     throw new StartError('This folder has no lessons/. `brokerlab new DIR` creates a course.');
   refuseUnknownWords(words, resolve());
+}
+
+async function build(): Promise<void> {
   // Astro needs Node 22. A course from `brokerlab new` brings its own.
   const node = findPackage(
     `node/bin/${process.platform === 'win32' ? 'node.exe' : 'node'}`,

@@ -3,7 +3,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
+import { launchChromium } from './chromium.ts';
 
 /** A page in Chromium with the scripts of a test, bundled and served without the site. */
 export interface BrowserLab {
@@ -32,15 +33,6 @@ const zstdModule = new URL(
   import.meta.url,
 );
 const sourceFolder = fileURLToPath(new URL('../..', import.meta.url));
-const chromiumArguments = [
-  '--no-sandbox',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--host-resolver-rules=MAP lab.test 127.0.0.1',
-];
 
 export async function openBrowserLab(options: BrowserLabOptions): Promise<BrowserLab> {
   const files = await bundle(options);
@@ -70,7 +62,7 @@ export async function openBrowserLab(options: BrowserLabOptions): Promise<Browse
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const origin = `http://${options.isInsecure ? 'lab.test' : '127.0.0.1'}:${port}`;
-  const browser = await launch();
+  const browser = await launchChromium();
   const page = await browser.newPage();
   const foreignRequests: string[] = [];
   const errors: string[] = [];
@@ -111,9 +103,4 @@ async function bundle(options: BrowserLabOptions): Promise<ReadonlyMap<string, U
 
 function nameOf(entry: string): string {
   return entry.replace(/^.*\//, '').replace(/\.[jt]s$/, '');
-}
-
-function launch(): Promise<Browser> {
-  const executablePath = process.env['CHROMIUM'] ?? '/usr/bin/chromium';
-  return chromium.launch({ executablePath, args: chromiumArguments });
 }

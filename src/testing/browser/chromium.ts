@@ -1,24 +1,36 @@
+import { EventEmitter } from 'node:events';
 import { type Browser, type BrowserContext, chromium } from 'playwright-core';
-import { chromiumAdvice, findChromium } from '../../integration/find-chromium.ts';
+import { findChromium } from '../../integration/find-chromium.ts';
+
+/** Emits `context` for each browser profile that is opened here. */
+export const chromiumEvents = new EventEmitter<{ context: [BrowserContext] }>();
 
 /** Starts headless Chromium without its background requests. Its pages are private windows. */
-export function launchChromium(extraArgs: readonly string[] = []): Promise<Browser> {
-  return chromium.launch(optionsWith(extraArgs));
+export async function launchChromium(extraArgs: readonly string[] = []): Promise<Browser> {
+  const browser = await chromium.launch(optionsWith(extraArgs));
+  return browser.on('context', (context) => chromiumEvents.emit('context', context));
 }
 
 /**
  * Like `launchChromium`, with normal windows. Private windows keep a page's files in the browser's process, which is
  * slower.
  */
-export function launchChromiumProfile(folder: string): Promise<BrowserContext> {
-  return chromium.launchPersistentContext(folder, optionsWith([]));
+export async function launchChromiumProfile(folder: string): Promise<BrowserContext> {
+  const context = await chromium.launchPersistentContext(folder, optionsWith([]));
+  chromiumEvents.emit('context', context);
+  return context;
+}
+
+/** Without a Chromium, throws an error that says how to get one. */
+export function chromiumPath(): string {
+  const found = findChromium(chromium);
+  if ('reason' in found) throw new TypeError(found.reason);
+  return found.path;
 }
 
 function optionsWith(extraArgs: readonly string[]) {
-  const executablePath = findChromium();
-  if (executablePath === undefined) throw new TypeError(chromiumAdvice);
   return {
-    executablePath,
+    executablePath: chromiumPath(),
     args: [
       '--no-sandbox',
       '--disable-gpu',
