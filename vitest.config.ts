@@ -8,8 +8,11 @@ const allCores = { maxWorkers: '100%' };
 /** `expect.poll` looks again at once, and waits for the event as long as the test may run. */
 const untilItHappens = { expect: { poll: { interval: 1, timeout: 50_000 } } };
 
+/** Each look costs a round trip to a browser or a process, so the looks are further apart. */
+const untilItHappensOutside = { expect: { poll: { interval: 50, timeout: 50_000 } } };
+
 /** Real clients against the real bundles in sandboxes/, real processes, real disks. */
-const withProcesses = { testTimeout: 120_000, hookTimeout: 60_000, ...allCores, ...noBenchmarks };
+const withProcesses = { testTimeout: 120_000, hookTimeout: 60_000, ...untilItHappensOutside, ...noBenchmarks };
 
 /** Real Chromium against the built site in dist/. */
 const inChromium = {
@@ -17,7 +20,9 @@ const inChromium = {
   hookTimeout: 120_000,
   fileParallelism: false,
   // Vitest wants projects with another number of workers to run after the others.
-  sequence: { groupOrder: 1 },
+  sequence: { groupOrder: 2 },
+  setupFiles: ['src/testing/setup/failure-evidence.ts'],
+  ...untilItHappensOutside,
   ...noBenchmarks,
 };
 
@@ -38,13 +43,21 @@ const projects = {
     // Loading the broker again for each file takes longer than most of the tests.
     isolate: false,
     restoreMocks: true,
+    setupFiles: ['src/testing/setup/seed-properties.ts'],
     // Ends a test that hangs. A busy machine does not reach it.
     testTimeout: 60_000,
     ...allCores,
     ...untilItHappens,
   },
-  clients: { ...withProcesses, include: clients },
-  interop: { ...withProcesses, include: ['src/**/*.interop.test.ts'], exclude: clients },
+  clients: { ...withProcesses, ...allCores, include: clients },
+  interop: {
+    ...withProcesses,
+    include: ['src/**/*.interop.test.ts'],
+    exclude: clients,
+    // A JVM that starts takes both cores, and the sessions of a cluster beside it would expire.
+    fileParallelism: false,
+    sequence: { groupOrder: 1 },
+  },
   e2e: { ...inChromium, include: ['src/**/*.e2e.test.ts'], exclude: journeys },
   journeys: { ...inChromium, include: journeys },
   // The package as users install it. Needs npm's registry.
@@ -53,7 +66,7 @@ const projects = {
     include: ['src/**/*.install.test.ts'],
     testTimeout: 900_000,
     hookTimeout: 900_000,
-    sequence: { groupOrder: 2 },
+    sequence: { groupOrder: 3 },
   },
 };
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { chance } from '../testing/test-seed.ts';
 import type { LabReader } from './check.ts';
 import { englishWords } from './check-words.ts';
 import { programCheckSchema } from './program-check.ts';
@@ -21,7 +22,7 @@ const program = programCheckSchema.parse({
 async function probeCounter(format: (count: number) => string, stderr = '') {
   let sent: readonly ProbeRecord[] = [];
   const lab: Partial<LabReader> = {
-    random: Math.random,
+    random: chance,
     readFile: async () => '',
     exec: async (_command, { env }) => {
       sent = JSON.parse(env!['PROBE_RECORDS']!);

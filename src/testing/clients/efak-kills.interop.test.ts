@@ -10,6 +10,7 @@ import { openSqlite } from '../../server/efak/open-sqlite.ts';
 import { EfakProcess } from '../efak/efak-process.ts';
 import { BrokerProcess } from '../processes/broker-process.ts';
 import { type MariaDb, startMariaDb } from '../processes/mariadb.ts';
+import { chance } from '../test-seed.ts';
 import { eventually } from './eventually.ts';
 
 const alerts = 200;
@@ -45,10 +46,10 @@ async function startReceiver() {
 
 /** Kills each part several times, in a random order and at random moments, two parts at once. */
 async function killAtRandom(kills: readonly Kill[], log: string[]): Promise<void> {
-  const pause = () => sleep(Math.random() * 1_000);
+  const pause = () => sleep(chance() * 1_000);
   for (let round = 0; round < killsOfEach; round += 1) {
     const order = kills
-      .map((kill) => ({ kill, rank: Math.random() }))
+      .map((kill) => ({ kill, rank: chance() }))
       .sort((a, b) => a.rank - b.rank)
       .values();
     const work = async () => {

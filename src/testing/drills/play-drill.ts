@@ -12,6 +12,7 @@ import { appMachine } from '../../drills/places.ts';
 import { drillPrograms } from '../../drills/programs/programs.ts';
 import { startCommands } from '../../drills/system.ts';
 import { VirtualLab, virtualKafkaHome } from '../lab/virtual-lab.ts';
+import { chance } from '../test-seed.ts';
 
 const commandMsMax = 120_000;
 const lookEveryMs = 3000;
@@ -72,7 +73,7 @@ export class PlayedDrill {
     const reader: LabReader = {
       exec: (command, { timeoutMs }) => lab.exec(appMachine, command, timeoutMs),
       readFile: (_, path) => lab.readFile(appMachine, path),
-      random: Math.random,
+      random: chance,
       nowMs: () => lab.clock.monotonicMs(),
       sleep: (delayMs) => lab.scheduler.advance(delayMs),
     };

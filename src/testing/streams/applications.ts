@@ -11,6 +11,7 @@ import {
 } from '../../streams/dsl/windows.ts';
 import { Serdes } from '../../streams/records/serdes.ts';
 import type { Windowed } from '../../streams/records/windowed.ts';
+import { chance } from '../test-seed.ts';
 import { processor } from './text-driver.ts';
 
 type Program = (builder: StreamsBuilder) => void;
@@ -89,7 +90,7 @@ export const labelKeyOf = (count: number): string => `label${count % 5}`;
 export const asynchronousApplications = {
   /** A WordCount. It also writes each word's count with its label to `labelled`. */
   'labelled-count': (builder) => {
-    const soon = <T>(value: T) => setTimeout(Math.random() * 10, value);
+    const soon = <T>(value: T) => setTimeout(chance() * 10, value);
     const table = words(builder)
       .mapValuesAsync(soon, { concurrency: 8 })
       .process(

@@ -8,6 +8,7 @@ import { atExit } from '../processes/at-exit.ts';
 import type { BrokerLauncher } from '../processes/broker-process.ts';
 import { ClusterProcesses } from '../processes/cluster-processes.ts';
 import type { JavaClient } from '../processes/java-client.ts';
+import { chance } from '../test-seed.ts';
 import { judge, type Verdict } from './acknowledgements.ts';
 import { readLog, readUntil } from './read-log.ts';
 import { SteadyProducer } from './steady-producer.ts';
@@ -48,10 +49,10 @@ export async function copyTransactions(
     copying = new Copying(java, bootstrap);
     for (let kill = 1; kill <= kills; kill++) {
       await copying.progress();
-      await pause(Math.random() * 2_000);
-      const victim = cluster.node(1 + Math.floor(Math.random() * cluster.nodeIds.length));
+      await pause(chance() * 2_000);
+      const victim = cluster.node(1 + Math.floor(chance() * cluster.nodeIds.length));
       await victim.kill('SIGKILL');
-      await pause(Math.random() * 3_000);
+      await pause(chance() * 3_000);
       await victim.restart();
       onKill?.(kill, copying.copied);
     }

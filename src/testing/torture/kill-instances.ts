@@ -16,6 +16,7 @@ import { CountedExactlyOnce } from '../simulator/theorems/counted-exactly-once.t
 import type { Finding } from '../simulator/theorems/theorem.ts';
 import { labelKeyOf } from '../streams/applications.ts';
 import { ourEngine, StreamsProcess } from '../streams/streams-process.ts';
+import { chance } from '../test-seed.ts';
 import { LabelledCounts } from './labelled-counts.ts';
 
 const words = ['kafka', 'streams', 'topic', 'broker', 'record', 'offset', 'leader'];
@@ -146,12 +147,12 @@ class InstancesRun {
   async #killOne(staysDown: boolean): Promise<void> {
     const before = this.#readCount;
     await this.#until(() => before < this.#readCount);
-    await pause(Math.random() * 1500);
-    const victim = Math.floor(Math.random() * this.#instances.length);
+    await pause(chance() * 1500);
+    const victim = Math.floor(chance() * this.#instances.length);
     const promotedBefore = this.#promotedStores;
     await this.#instances[victim]?.kill();
     if (staysDown) await this.#until(() => promotedBefore < this.#promotedStores);
-    await pause(Math.random() * 1500);
+    await pause(chance() * 1500);
     const next = this.#start(victim);
     this.#instances[victim] = next;
     await next.running(progressWithinMs);
@@ -193,11 +194,11 @@ class InstancesRun {
         this.#labelled.sendLabel(key, label);
         await producer.sendAndWait({ topic: 'labels', key: bytes(key), value: bytes(label) });
       }
-      const word = words[Math.floor(Math.random() * words.length)] ?? '';
+      const word = words[Math.floor(chance() * words.length)] ?? '';
       this.#counted.send(word);
       this.#labelled.sendWord(word);
       await producer.sendAndWait({ topic: 'input', value: bytes(word) });
-      await pause(Math.random() * 20);
+      await pause(chance() * 20);
     }
     await producer.close();
   }

@@ -1,4 +1,5 @@
 import { type BrokerLauncher, BrokerProcess } from '../processes/broker-process.ts';
+import { chance } from '../test-seed.ts';
 import { judge, type Verdict } from './acknowledgements.ts';
 import { readLog } from './read-log.ts';
 import { SteadyProducer } from './steady-producer.ts';
@@ -30,7 +31,7 @@ export async function killNine(
     const running = producers.map((producer) => producer.run());
     let restartMsMax = 0;
     for (let round = 1; round <= rounds; round += 1) {
-      await pause(200 + Math.random() * 600);
+      await pause(200 + chance() * 600);
       await broker.kill('SIGKILL');
       await broker.restart();
       restartMsMax = Math.max(restartMsMax, broker.startMs);

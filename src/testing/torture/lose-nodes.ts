@@ -1,6 +1,7 @@
 import { Kafka, logLevel } from 'kafkajs';
 import type { BrokerLauncher } from '../processes/broker-process.ts';
 import { ClusterProcesses } from '../processes/cluster-processes.ts';
+import { chance } from '../test-seed.ts';
 import { judge, type Verdict } from './acknowledgements.ts';
 import { type LeaderlessTimes, LeaderWatch } from './leader-watch.ts';
 import { readLog } from './read-log.ts';
@@ -68,11 +69,11 @@ async function loseOne(
   counts: { kills: number; cuts: number; controllersLost: number },
 ): Promise<string> {
   const active = watch.activeController;
-  const victim = Math.random() < 0.5 && active !== undefined ? active : oneOf(cluster.nodeIds);
+  const victim = chance() < 0.5 && active !== undefined ? active : oneOf(cluster.nodeIds);
   if (victim === active) counts.controllersLost += 1;
   // Either shorter or longer than a broker's session of 9 s.
-  const awayMs = Math.random() < 0.5 ? Math.random() * 1_000 : 9_500 + Math.random() * 4_000;
-  const isCut = Math.random() < 0.3;
+  const awayMs = chance() < 0.5 ? chance() * 1_000 : 9_500 + chance() * 4_000;
+  const isCut = chance() < 0.3;
   if (isCut) {
     counts.cuts += 1;
     cluster.isolate(victim);
@@ -88,7 +89,7 @@ async function loseOne(
   }
   watch.regain(victim);
   // Sometimes the next node is lost before this one has caught up.
-  await pause(500 + Math.random() * 4_000);
+  await pause(500 + chance() * 4_000);
   const leaderlessMs = Math.round(watch.takeControllerMsMax());
   const role = victim === active ? ', the active controller,' : '';
   return `node ${victim}${role} was ${isCut ? 'cut off' : 'killed'} for ${Math.round(awayMs)} ms; no active controller for ${leaderlessMs} ms`;
@@ -107,7 +108,7 @@ async function createTopic(bootstrap: string): Promise<void> {
 }
 
 function oneOf(ids: readonly number[]): number {
-  return ids[Math.floor(Math.random() * ids.length)] ?? 1;
+  return ids[Math.floor(chance() * ids.length)] ?? 1;
 }
 
 function pause(ms: number): Promise<void> {
