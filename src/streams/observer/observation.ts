@@ -31,6 +31,9 @@ export interface NodePlace {
   readonly node: string;
   readonly path: string;
   readonly line: number;
+  readonly column: number;
+  /** The method that the program called there, such as `groupBy`. Empty if it is unknown. */
+  readonly method: string;
 }
 
 /** The records that have passed from one node to the next, over all tasks of an instance. */

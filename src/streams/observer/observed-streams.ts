@@ -154,13 +154,19 @@ function isPanelRequest(json: unknown): json is PanelRequest {
   return typeof isPaused === 'boolean' && Number.isSafeInteger(steps);
 }
 
-/** Finds the first frame of the learner's code in each node's origin. Safari's stacks have no such frames. */
+/**
+ * Finds the first frame of the learner's code in each node's origin. The frame above it is the
+ * method that the learner called. Safari's stacks have no such frames.
+ */
 function placesOf(topology: Topology): readonly NodePlace[] {
   return [...Topology.builderOf(topology).origins].flatMap(([node, { stack = '' }]) => {
-    const [, path, line] = /(\/home\/learner\/[^\s:()]+):(\d+)/.exec(stack) ?? [];
-    return path === undefined
-      ? []
-      : { node, path: path.replaceAll('%20', ' '), line: Number(line) };
+    const [, callee = '', path, line, column] =
+      /(.*)\n.*?(\/home\/learner\/[^\s:()]+):(\d+):(\d+)/.exec(stack) ?? [];
+    if (path === undefined) return [];
+    // V8 writes `at KStream.filter (url)`, and Firefox `filter@url`.
+    const [, method = ''] = /(\w+)(?: \(|@)/.exec(callee) ?? [];
+    const file = path.replaceAll('%20', ' ');
+    return { node, path: file, line: Number(line), column: Number(column), method };
   });
 }
 

@@ -6,7 +6,7 @@ test.each([
   [Uint8Array.of(0, 0, 0, 0, 0, 0, 1, 1), '257'],
   [Uint8Array.of(0xe8, 0x8c, 0xb6, 0, 0xff), '茶 0x00ff'],
   [[{ a: 1 }], '[{"a":1}]'],
-  [{ newValue: 2, oldValue: null }, '(2<-null)'],
+  [{ newValue: 2, oldValue: null }, '2'],
   [{ total: 1n }, '{"total":"1"}'],
   [Object.assign(Object.create(null), { total: 1 }), '[object]'],
   ['x'.repeat(81), `${'x'.repeat(80)}…`],

@@ -19,10 +19,8 @@ function objectText(value: object): string {
   if ('timestamp' in value && 'value' in value && typeof value.value === 'function') {
     return shownValue(value.value());
   }
-  // An update of a KTable, as Java prints it.
-  if ('newValue' in value && 'oldValue' in value) {
-    return `(${shownValue(value.newValue)}<-${shownValue(value.oldValue)})`;
-  }
+  // An update of a KTable. The program's own functions see only the new value.
+  if ('newValue' in value && 'oldValue' in value) return shownValue(value.newValue);
   const isPlain = Array.isArray(value) || value.toString === Object.prototype.toString;
   return isPlain
     ? JSON.stringify(value, (_name, each: unknown) => (typeof each === 'bigint' ? `${each}` : each))
