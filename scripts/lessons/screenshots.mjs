@@ -24,7 +24,7 @@ for (const colorScheme of ['light', 'dark']) {
     await run.click();
     await pause(commandMs);
   }
-  await page.locator('.topology-node', { hasText: 'hello 2' }).waitFor();
+  await page.locator('.line-notes samp', { hasText: 'streams: 1' }).first().waitFor();
   await page.locator('#run').evaluate((step) => step.scrollIntoView());
   await pause(commandMs);
   await page.screenshot({ path: join(root, 'docs', `lab-${colorScheme}.png`) });

@@ -23,8 +23,9 @@ test('the editor saves, asks before it drops text, and knows vi', async () => {
   await expect.poll(saved, { timeout: 20_000 }).toBe('a');
   expect(await save.isDisabled()).toBe(true);
 
+  await page.getByRole('button', { name: 'More actions for a.txt' }).click();
   await page.getByRole('button', { name: 'vi keys' }).click();
-  await page.getByRole('button', { name: 'vi keys', pressed: true }).waitFor();
+  await page.locator('.cm-vimMode').waitFor();
   await text.press('A');
   await page.keyboard.type('bc');
   await page.keyboard.press('Escape');
@@ -172,6 +173,34 @@ test('files are created, renamed, uploaded, downloaded and deleted, and Java lea
     `lab.files.write('worker1', '/tmp/package.json', '${JSON.stringify({ scripts })}')`,
   );
   expect(await exec('cd /tmp; echo "console.log(6 * 7)" > a.ts; npm start')).toMatch(/\n42\n$/);
+  expect(errors).toEqual([]);
+  await context.close();
+});
+
+test('Java that is replaced while the compiler loads is not checked any more', async () => {
+  const { page, context, errors } = await site.open('/en/00-start/01-first-message/', {
+    serviceWorkers: 'block',
+  });
+  const replaced = Promise.withResolvers<void>();
+  await context.route(/type-check-worker/, async (route) => {
+    await replaced.promise;
+    await route.continue();
+  });
+  const java = `import java.util.Properties;\n${'KafkaProducer<String, String> p = new KafkaProducer<>(props);\n'.repeat(30)}`;
+  await page.evaluate(`lab.files.write('worker1', '/home/learner/a.ts', ${JSON.stringify(java)})`);
+  const loading = context.waitForEvent('request', (each) =>
+    each.url().includes('type-check-worker'),
+  );
+  await page.evaluate("lab.openFile('worker1', '/home/learner/a.ts')");
+  await loading;
+  await page.getByRole('button', { name: 'Replace with the course’s TypeScript version' }).click();
+  await page.getByRole('button', { name: 'Keep' }).click();
+  await page.locator('.cm-content').press('Control+Home');
+  await page.keyboard.insertText('missing;\n');
+  replaced.resolve();
+  await expect
+    .poll(() => page.locator('.cm-lintRange-error').allTextContents(), { timeout: 60_000 })
+    .toEqual(['missing']);
   expect(errors).toEqual([]);
   await context.close();
 });

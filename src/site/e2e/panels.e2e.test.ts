@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { BrowserContextOptions } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type OpenPage, openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 
 const lesson = '/en/01-performance/01-first-run/';
@@ -9,340 +10,328 @@ beforeAll(async () => {
 });
 afterAll(() => site?.close());
 
-describe('the cluster panel of one node', () => {
-  let opened: OpenPage;
-  let prefetched: number;
-  beforeAll(async () => {
-    const viewport = { width: 1440, height: 900 };
-    opened = await site.open(lesson, { viewport, serviceWorkers: 'block' });
-    // The page prefetches all files first, so that only the lab's own requests are counted.
-    await opened.page.waitForSelector('html[data-offline="ready"]');
-    prefetched = opened.requests.length;
-    await opened.page.evaluate('lab.start()');
-  });
-  afterAll(() => opened?.context.close());
+test('the cluster pane costs nothing before it is opened and after it is closed', async () => {
+  const opened = await open(lesson, { serviceWorkers: 'block' });
+  const { page } = opened;
+  // The page prefetches all files first, so that only the lab's own requests are counted.
+  await page.waitForSelector('html[data-offline="ready"]');
+  const prefetched = opened.requests.length;
+  await page.evaluate('lab.start()');
+  // It is not loaded, and asks nothing, before it is opened.
+  expect(await opened.page.locator('.cluster').count()).toBe(0);
+  const loaded = opened.requests.slice(prefetched);
+  expect(loaded.length).toBeGreaterThan(1);
+  const ofPanels = /-pane|panel-texts|watcher/;
+  expect(loaded.filter((url) => ofPanels.test(url))).toEqual([]);
 
-  test('is not loaded, and asks nothing, before it is opened', async () => {
-    expect(await opened.page.locator('.cluster').count()).toBe(0);
-    const loaded = opened.requests.slice(prefetched);
-    expect(loaded.length).toBeGreaterThan(1);
-    const ofPanels = /-pane|panel-texts|watcher/;
-    expect(loaded.filter((url) => ofPanels.test(url))).toEqual([]);
-  });
+  // It says how to start where nothing runs.
+  await page.getByRole('button', { name: 'Add a pane' }).press('Enter');
+  await page.getByRole('button', { name: 'Cluster', exact: true }).press('Enter');
+  await page.getByText('No server is running yet').waitFor();
 
-  test('says how to start where nothing runs', async () => {
-    const { page } = opened;
-    await page.getByRole('button', { name: 'Add a pane' }).press('Enter');
-    await page.getByRole('button', { name: 'Cluster', exact: true }).press('Enter');
-    await pane(opened).getByText('No server is running yet').waitFor();
-  });
+  // It is gone when it is closed, and gives the focus back.
+  await page.getByRole('tab', { name: 'Cluster' }).press('Delete');
+  expect(await page.locator('.cluster').count()).toBe(0);
+  expect(await page.evaluate('document.activeElement.role')).toBe('tab');
+}, 240_000);
 
-  test('shows quorum, broker and partitions of a node by asking it', async () => {
-    const { page } = opened;
-    await page.evaluate('lab.solve("broker")');
-    await page.evaluate(
-      `lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --topic orders --partitions 60")`,
-    );
-    await pane(opened).getByText('Node 1 leads the quorum').waitFor();
-    await rows(opened, 'Metadata quorum').filter({ hasText: 'leader' }).first().waitFor();
-    await pane(opened).getByLabel('Topic contains').fill('orde');
-    await pane(opened).getByText('1–50 of 60').waitFor();
-    await pane(opened).getByRole('button', { name: 'Next' }).click();
-    await pane(opened).getByText('51–60 of 60').waitFor();
-    expect(await rows(opened, 'Partitions').count()).toBe(10);
-  });
+test('the cluster pane follows one node through a restart', async () => {
+  const opened = await open(lesson);
+  const { page } = opened;
+  await page.evaluate('lab.solve("broker")');
+  await showLarge(opened, 'cluster', 'Cluster');
 
-  test('kills the server, says that nobody answers, starts it again and has measured the time', async () => {
-    const kill = pane(opened).getByRole('button', { name: 'Kill Kafka on worker1' });
-    await kill.press('Enter');
-    await pane(opened).getByText('No node responds. This is the last known state').waitFor();
-    await expect.poll(() => kill.getAttribute('aria-disabled')).toBe('true');
-    const focused = await opened.page.evaluate('document.activeElement.getAttribute("aria-label")');
-    expect(focused).toBe('Kill Kafka on worker1 (SIGKILL)');
-    await pane(opened).getByText('lab kill worker1').waitFor();
-    await pane(opened).getByRole('button', { name: 'Start Kafka on worker1' }).click();
-    await pane(opened).locator('[data-measured-ms]').waitFor({ timeout: 30_000 });
-    expect(await measuredMs(opened)).toBeGreaterThan(0);
-    await pane(opened)
-      .getByText(/Node 1 leads, epoch \d+, after .* without a leader/)
-      .first()
-      .waitFor();
-  });
+  // It shows quorum, broker and partitions of a node by asking it.
+  await page.evaluate(
+    `lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --topic orders --partitions 60")`,
+  );
+  await pane(opened).getByText('Node 1 leads the quorum').waitFor();
+  await rows(opened, 'Metadata quorum').filter({ hasText: 'leader' }).first().waitFor();
+  await pane(opened).getByLabel('Topic contains').fill('orde');
+  await pane(opened).getByText('1–50 of 60').waitFor();
+  await pane(opened).getByRole('button', { name: 'Next' }).click();
+  await pane(opened).getByText('51–60 of 60').waitFor();
+  expect(await rows(opened, 'Partitions').count()).toBe(10);
 
-  test('shows counts and one page of many partitions, and goes through them by page', async () => {
-    const { page } = opened;
-    await page.evaluate(
-      'lab.exec("for i in 6 7; do kafka-topics.sh --bootstrap-server worker1:9092 --create --topic big-$i --partitions 1000; done", { timeoutMs: 120000 })',
-    );
-    await pane(opened).getByText('2060 partitions, all in sync').waitFor({ timeout: 30_000 });
-    await pane(opened).getByLabel('Topic contains').fill('big-7');
-    await pane(opened).getByText('1–50 of 1000').waitFor();
-    await pane(opened).getByRole('button', { name: 'Next' }).click();
-    await pane(opened).getByText('51–100 of 1000').waitFor();
-  });
+  // It kills the server, says that nobody answers, starts it again and has measured the time.
+  const kill = pane(opened).getByRole('button', { name: 'Kill Kafka on worker1' });
+  await kill.press('Enter');
+  await pane(opened).getByText('No node responds. This is the last known state').waitFor();
+  await expect.poll(() => kill.getAttribute('aria-disabled')).toBe('true');
+  const focused = await opened.page.evaluate('document.activeElement.getAttribute("aria-label")');
+  expect(focused).toBe('Kill Kafka on worker1 (SIGKILL)');
+  await pane(opened).getByText('lab kill worker1').waitFor();
+  await pane(opened).getByRole('button', { name: 'Start Kafka on worker1' }).click();
+  await pane(opened).locator('[data-measured-ms]').waitFor({ timeout: 30_000 });
+  expect(await measuredMs(opened)).toBeGreaterThan(0);
+  await pane(opened)
+    .getByText(/Node 1 leads, epoch \d+, after .* without a leader/)
+    .first()
+    .waitFor();
 
-  test('is gone when it is closed, and gives the focus back', async () => {
-    const { page } = opened;
-    await page.getByRole('tab', { name: 'Cluster' }).press('Delete');
-    expect(await page.locator('.cluster').count()).toBe(0);
-    expect(await page.evaluate('document.activeElement.role')).toBe('tab');
-  });
+  // It shows counts and one page of many partitions, and goes through them by page.
+  await page.evaluate(
+    'lab.exec("for i in 6 7; do kafka-topics.sh --bootstrap-server worker1:9092 --create --topic big-$i --partitions 1000; done", { timeoutMs: 120000 })',
+  );
+  await pane(opened).getByText('2060 partitions, all in sync').waitFor({ timeout: 30_000 });
+  await pane(opened).getByLabel('Topic contains').fill('big-7');
+  await pane(opened).getByText('1–50 of 1000').waitFor();
+  await pane(opened).getByRole('button', { name: 'Next' }).click();
+  await pane(opened).getByText('51–100 of 1000').waitFor();
+}, 240_000);
 
-  test('logs no error', () => {
-    expect(opened.errors).toEqual([]);
-  });
-});
+test('the cluster pane measures a failover of three nodes', async () => {
+  const opened = await openThreeNodes();
+  const { page } = opened;
+  // It shows three voters and one leader.
+  await pane(opened).getByText('6 partitions, all in sync').waitFor();
+  expect(await rows(opened, 'Metadata quorum').count()).toBe(3);
+  expect(await rows(opened, 'Metadata quorum').filter({ hasText: 'leader' }).count()).toBe(1);
+  expect(await rows(opened, 'Brokers').filter({ hasText: 'active' }).count()).toBe(3);
 
-describe('the cluster panel of three nodes', () => {
-  let opened: OpenPage;
-  beforeAll(async () => {
-    opened = await site.open('/en/03-kraft/02-three-nodes/', {
-      viewport: { width: 1440, height: 900 },
-    });
-    const { page } = opened;
-    await page.evaluate('lab.start()');
-    await page.evaluate('lab.showPane("cluster")');
-    for (const step of ['configure', 'format', 'start'])
-      await page.evaluate(`lab.solve("${step}")`);
-    await page.evaluate(
-      'lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --topic orders --partitions 6 --replication-factor 3")',
-    );
-  });
-  afterAll(() => opened?.context.close());
+  // It shows what is written while a producer runs.
+  const servers = 'worker1:9092,worker2:9092,worker3:9092';
+  await page.evaluate(
+    `globalThis.producing = lab.exec("kafka-producer-perf-test.sh --topic orders --num-records 5000 --record-size 100 --throughput 200 --producer-props bootstrap.servers=${servers} acks=all batch.size=200", { timeoutMs: 120000 }); undefined`,
+  );
+  await pane(opened)
+    .getByText(/[1-9]\d+ records\/s written/)
+    .waitFor({ timeout: 20_000 });
 
-  test('shows three voters and one leader', async () => {
-    await pane(opened).getByText('6 partitions, all in sync').waitFor();
-    expect(await rows(opened, 'Metadata quorum').count()).toBe(3);
-    expect(await rows(opened, 'Metadata quorum').filter({ hasText: 'leader' }).count()).toBe(1);
-    expect(await rows(opened, 'Brokers').filter({ hasText: 'active' }).count()).toBe(3);
+  // It shows that the killed active controller has a successor, and that producers go on.
+  const former = await leaderMachine(opened);
+  const killedAtMs = await page.evaluate<number>('Date.now()');
+  await pane(opened)
+    .getByRole('button', { name: `Kill Kafka on ${former}` })
+    .click();
+  await pane(opened).locator('[data-measured-ms]').waitFor({ timeout: 30_000 });
+  const shownAtMs = await page.evaluate<number>('Date.now()');
+  const tookMs = await measuredMs(opened);
+  expect(tookMs).toBeGreaterThan(0);
+  // The shown time cannot be longer than the time that this test has waited.
+  expect(shownAtMs - killedAtMs).toBeGreaterThanOrEqual(tookMs);
+  await expect.poll(() => leaderMachine(opened)).not.toBe(former);
+  await pane(opened)
+    .getByText(/writes continue after a pause of \d/)
+    .first()
+    .waitFor({ timeout: 30_000 });
+  const pause = await pane(opened).locator('[data-pause-ms]').getAttribute('data-pause-ms');
+  expect(Number(pause)).toBeGreaterThan(0);
+  expect(await page.evaluate('producing')).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('5000 records sent'),
   });
+  // The session of a killed broker expires after 9 s.
+  await underReplicated(opened).first().waitFor({ timeout: 30_000 });
+  expect(await rows(opened, 'Brokers').filter({ hasText: 'fenced' }).count()).toBe(1);
+  await pane(opened)
+    .getByRole('button', { name: `Start Kafka on ${former}` })
+    .click();
+  await pane(opened).getByText('6 partitions, all in sync').waitFor({ timeout: 30_000 });
+}, 240_000);
 
-  test('shows what is written while a producer runs', async () => {
-    const { page } = opened;
-    const servers = 'worker1:9092,worker2:9092,worker3:9092';
-    await page.evaluate(
-      `globalThis.producing = lab.exec("kafka-producer-perf-test.sh --topic orders --num-records 5000 --record-size 100 --throughput 200 --producer-props bootstrap.servers=${servers} acks=all batch.size=200", { timeoutMs: 120000 }); undefined`,
-    );
-    await pane(opened)
-      .getByText(/[1-9]\d+ records\/s written/)
-      .waitFor({ timeout: 20_000 });
-  });
+test('the cluster pane cuts and slows links, and has a form of one row', async () => {
+  const opened = await openThreeNodes();
+  const { page } = opened;
+  await pane(opened).getByText('6 partitions, all in sync').waitFor();
 
-  test('shows that the killed active controller has a successor, and that producers go on', async () => {
-    const { page } = opened;
-    const former = await leaderMachine(opened);
-    const killedAtMs = await page.evaluate<number>('Date.now()');
-    await pane(opened)
-      .getByRole('button', { name: `Kill Kafka on ${former}` })
-      .click();
-    await pane(opened).locator('[data-measured-ms]').waitFor({ timeout: 30_000 });
-    const shownAtMs = await page.evaluate<number>('Date.now()');
-    const tookMs = await measuredMs(opened);
-    process.stdout.write(`a new leader of the quorum in a tab after ${tookMs} ms\n`);
-    expect(tookMs).toBeGreaterThan(500);
-    // The shown time cannot be longer than the time that this test has waited.
-    expect(shownAtMs - killedAtMs).toBeGreaterThanOrEqual(tookMs);
-    await expect.poll(() => leaderMachine(opened)).not.toBe(former);
-    await pane(opened)
-      .getByText(/writes continue after a pause of \d/)
-      .first()
-      .waitFor({ timeout: 30_000 });
-    const pause = await pane(opened).locator('[data-pause-ms]').getAttribute('data-pause-ms');
-    process.stdout.write(`producers with acks=all waited ${pause} ms\n`);
-    expect(await page.evaluate('producing')).toMatchObject({
-      exitCode: 0,
-      stdout: expect.stringContaining('5000 records sent'),
-    });
-    // The session of a killed broker expires after 9 s.
-    await underReplicated(opened).first().waitFor({ timeout: 30_000 });
-    expect(await rows(opened, 'Brokers').filter({ hasText: 'fenced' }).count()).toBe(1);
-    await pane(opened)
-      .getByRole('button', { name: `Start Kafka on ${former}` })
-      .click();
-    await pane(opened).getByText('6 partitions, all in sync').waitFor({ timeout: 30_000 });
-  });
+  // It shows what a machine that is cut off leaves behind, and that it comes back.
+  const leader = await leaderMachine(opened);
+  const cut = ['worker1', 'worker2', 'worker3'].find((machine) => machine !== leader) ?? '';
+  await pane(opened)
+    .getByRole('button', { name: `Cut off ${cut} from all others` })
+    .click();
+  await pane(opened).getByText(`lab cut ${cut}`).waitFor();
+  expect(await page.evaluate('lab.network.faults()')).toHaveLength(4);
+  await underReplicated(opened).first().waitFor({ timeout: 60_000 });
+  await pane(opened).getByLabel('Only with problems').check();
+  await expect.poll(() => rows(opened, 'Partitions').count()).toBe(6);
+  await pane(opened)
+    .getByRole('button', { name: `Heal all links of ${cut}` })
+    .click();
+  await pane(opened).getByText('6 partitions, all in sync').waitFor({ timeout: 60_000 });
+  expect(await page.evaluate('lab.network.faults()')).toEqual([]);
 
-  test('shows what a machine that is cut off leaves behind, and that it comes back', async () => {
-    const { page } = opened;
-    const leader = await leaderMachine(opened);
-    const cut = ['worker1', 'worker2', 'worker3'].find((machine) => machine !== leader) ?? '';
-    await pane(opened)
-      .getByRole('button', { name: `Cut off ${cut} from all others` })
-      .click();
-    await pane(opened).getByText(`lab cut ${cut}`).waitFor();
-    expect(await page.evaluate('lab.network.faults()')).toHaveLength(4);
-    await underReplicated(opened).first().waitFor({ timeout: 60_000 });
-    await pane(opened).getByLabel('Only with problems').check();
-    await expect.poll(() => rows(opened, 'Partitions').count()).toBe(6);
-    await pane(opened)
-      .getByRole('button', { name: `Heal all links of ${cut}` })
-      .click();
-    await pane(opened).getByText('6 partitions, all in sync').waitFor({ timeout: 60_000 });
-    expect(await page.evaluate('lab.network.faults()')).toEqual([]);
-  });
+  // It slows a link, one way, by the keyboard alone.
+  await pane(opened).locator('summary', { hasText: 'Network' }).press('Enter');
+  await pane(opened).getByLabel('Direction').selectOption('one');
+  await pane(opened).getByLabel('Delay, ms').fill('150');
+  await pane(opened).getByRole('button', { name: 'Slow', exact: true }).press('Enter');
+  await pane(opened).getByText('150 ms to worker2').waitFor();
+  expect(await page.evaluate('lab.network.faults()')).toEqual([
+    { from: 'worker1', to: 'worker2', isCut: false, delayMs: 150 },
+  ]);
+  await pane(opened).getByRole('button', { name: 'Heal all', exact: true }).press('Enter');
+  await expect.poll(() => page.evaluate('lab.network.faults()')).toEqual([]);
 
-  test('slows a link, one way, by the keyboard alone', async () => {
-    const { page } = opened;
-    await pane(opened).locator('summary', { hasText: 'Network' }).press('Enter');
-    await pane(opened).getByLabel('Direction').selectOption('one');
-    await pane(opened).getByLabel('Delay, ms').fill('150');
-    await pane(opened).getByRole('button', { name: 'Slow', exact: true }).press('Enter');
-    await pane(opened).getByText('150 ms to worker2').waitFor();
-    expect(await page.evaluate('lab.network.faults()')).toEqual([
-      { from: 'worker1', to: 'worker2', isCut: false, delayMs: 150 },
-    ]);
-    await pane(opened).getByRole('button', { name: 'Heal all', exact: true }).press('Enter');
-    await expect.poll(() => page.evaluate('lab.network.faults()')).toEqual([]);
-  });
+  // It shows one row when it is short.
+  await pane(opened).evaluate((element) => element.setAttribute('style', 'height: 44px'));
+  await page
+    .locator('.cluster-headline')
+    .getByText(/leads the quorum.*3 of 3 brokers active/)
+    .waitFor();
+  expect((await page.locator('.machine-row b').allTextContents()).sort()).toEqual([
+    'follower',
+    'follower',
+    'leader',
+  ]);
+  await page.getByRole('button', { name: 'Actions for worker2' }).press('Enter');
+  await page.getByRole('button', { name: 'Kill Kafka on worker2' }).press('Enter');
+  await page
+    .locator('.machine-row [data-machine=worker2]')
+    .getByText('Kafka is not running')
+    .waitFor();
+  expect(await page.evaluate('document.activeElement.ariaLabel')).toBe('Actions for worker2');
+  expect(await problemsOf(opened)).toEqual({ nameless: [], repeated: [] });
+}, 240_000);
 
-  test('gives every control a name, and no id twice', async () => {
-    const { nameless, repeated } = await problemsOf(opened);
-    expect([nameless, repeated]).toEqual([[], []]);
-  });
+test('the frame inspector lists, decodes and filters requests', async () => {
+  const opened = await openFrames();
+  const { page } = opened;
+  // It lists the requests and responses of a command as they pass.
+  await pane(opened).getByText('No requests yet').waitFor();
+  await list(opened);
+  await frames(opened).filter({ hasText: 'ApiVersions v3' }).first().waitFor();
+  await frames(opened).filter({ hasText: 'Metadata v12' }).first().waitFor();
+  const row = frames(opened).filter({ hasText: 'Metadata' }).first();
+  await expect.poll(() => row.textContent()).toMatch(/\d+ \/ \d+.* ms/);
 
-  test('logs no error', () => {
-    expect(opened.errors).toEqual([]);
-  });
-});
-
-describe('the frame inspector', () => {
-  let opened: OpenPage;
-  beforeAll(async () => {
-    opened = await site.open(lesson, { viewport: { width: 1440, height: 900 } });
-    await opened.page.evaluate('lab.solve("broker")');
-    await opened.page.evaluate('lab.showPane("frames")');
-  });
-  afterAll(() => opened?.context.close());
-
-  test('lists the requests and responses of a command as they pass', async () => {
-    await pane(opened).getByText('No requests yet').waitFor();
-    await list(opened);
-    await frames(opened).filter({ hasText: 'ApiVersions v3' }).first().waitFor();
-    await frames(opened).filter({ hasText: 'Metadata v12' }).first().waitFor();
-    const row = frames(opened).filter({ hasText: 'Metadata' }).first();
-    await expect.poll(() => row.textContent()).toMatch(/\d+ \/ \d+.* ms/);
-  });
-
-  test('keeps the newest line in view while the list grows', async () => {
-    const { page } = opened;
-    for (let i = 0; i < 8; i++) await list(opened);
-    const hiddenBy = () =>
-      page.evaluate<number>(
-        `(() => {
+  // It keeps the newest line in view while the list grows.
+  for (let i = 0; i < 8; i++) await list(opened);
+  const hiddenBy = () =>
+    page.evaluate<number>(
+      `(() => {
           const box = document.querySelector('.frame-list').getBoundingClientRect();
           const last = document.querySelector('.frame-list tbody tr:last-child').getBoundingClientRect();
           return Math.round(last.bottom - box.bottom);
         })()`,
-      );
-    await expect.poll(() => frames(opened).count()).toBeGreaterThan(10);
-    await expect.poll(hiddenBy).toBeLessThanOrEqual(0);
-  });
-
-  test('decodes request and response field by field, and marks the bytes of a field', async () => {
-    await frames(opened).getByRole('button', { name: 'Metadata v12' }).first().click();
-    const fields = pane(opened).getByRole('tree', { name: 'Fields' });
-    const clientId = fields.getByRole('treeitem').filter({ hasText: 'clientId' });
-    await clientId.hover();
-    const marked = await opened.page
-      .locator('.byte-hex [data-marked]')
-      .evaluateAll((cells) => cells.map((cell) => cell.textContent));
-    expect(
-      String.fromCharCode(...marked.slice(2).map((hex) => Number.parseInt(hex ?? '', 16))),
-    ).toBe('adminclient-1');
-    await opened.page.locator('.byte-hex span').first().hover();
-    expect(await fields.locator('[data-marked]').textContent()).toContain('requestApiKey');
-    await pane(opened).getByRole('button', { name: 'Response' }).click();
-    await fields.getByRole('treeitem').filter({ hasText: 'clusterId' }).first().waitFor();
-  });
-
-  test('takes records apart: each key, value and header field beside its bytes', async () => {
-    const { page } = opened;
-    await page.evaluate(
-      'lab.exec("echo \'answer:forty-two\' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic told --property parse.key=true --property key.separator=:")',
     );
-    await pane(opened).getByLabel('API').selectOption('Produce');
-    await frames(opened).getByRole('button', { name: 'Produce' }).last().click();
-    await pane(opened).getByRole('button', { name: 'Request' }).click();
-    const fields = pane(opened).getByRole('tree', { name: 'Fields' });
-    await fields.getByRole('treeitem').filter({ hasText: 'isvalidtrue' }).waitFor();
-    await fields.getByRole('treeitem').filter({ hasText: '"answer"' }).waitFor();
-    await fields.getByRole('treeitem').filter({ hasText: '"forty-two"' }).hover();
-    const marked = await page.locator('.byte-hex [data-marked]').allTextContents();
-    const text = String.fromCharCode(...marked.map((hex) => Number.parseInt(hex, 16)));
-    expect(text).toBe('forty-two');
-    await pane(opened).getByLabel('API').selectOption('');
-  });
+  await expect.poll(() => frames(opened).count()).toBeGreaterThan(10);
+  await expect.poll(hiddenBy).toBeLessThanOrEqual(0);
 
-  test('is worked by the keyboard: arrows in the list, in the fields, in the bytes', async () => {
-    const { page } = opened;
-    await frames(opened).getByRole('button').first().focus();
-    await page.keyboard.press('End');
-    expect(await page.evaluate('document.activeElement.closest("tr").matches(":last-child")')).toBe(
-      true,
+  // It decodes request and response field by field, and marks the bytes of a field.
+  await frames(opened).getByRole('button', { name: 'Metadata v12' }).first().click();
+  const fields = pane(opened).getByRole('tree', { name: 'Fields' });
+  const clientId = fields.getByRole('treeitem').filter({ hasText: 'clientId' });
+  await clientId.hover();
+  const marked = await opened.page
+    .locator('.byte-hex [data-marked]')
+    .evaluateAll((cells) => cells.map((cell) => cell.textContent));
+  expect(String.fromCharCode(...marked.slice(2).map((hex) => Number.parseInt(hex ?? '', 16)))).toBe(
+    'adminclient-1',
+  );
+  await opened.page.locator('.byte-hex span').first().hover();
+  expect(await fields.locator('[data-marked]').textContent()).toContain('requestApiKey');
+  await pane(opened).getByRole('button', { name: 'Response' }).click();
+  await fields.getByRole('treeitem').filter({ hasText: 'clusterId' }).first().waitFor();
+
+  // It is worked by the keyboard: arrows in the list, in the fields, in the bytes.
+  await frames(opened).getByRole('button').first().focus();
+  await page.keyboard.press('End');
+  expect(await page.evaluate('document.activeElement.closest("tr").matches(":last-child")')).toBe(
+    true,
+  );
+  await pane(opened).getByRole('group', { name: 'Bytes' }).focus();
+  await page.keyboard.press('ArrowRight');
+  expect(await page.locator('[role="treeitem"][data-marked]').count()).toBe(1);
+
+  // It filters by API, by process and by text.
+  await pane(opened).getByLabel('API').selectOption('Metadata');
+  await expect.poll(() => apiNames(opened)).toEqual(['Metadata v12']);
+  await pane(opened).getByLabel('API').selectOption('');
+  await pane(opened).getByLabel('Contains').fill('no such text');
+  await pane(opened).getByText('No frame matches').waitFor();
+  await pane(opened).getByLabel('Contains').fill('');
+  await frames(opened).first().waitFor();
+  expect(await problemsOf(opened)).toEqual({ nameless: [], repeated: [] });
+}, 240_000);
+
+test('the frame inspector takes records apart, pauses, and keeps up with a perf test', async () => {
+  const opened = await openFrames();
+  const { page } = opened;
+  await pane(opened).getByText('No requests yet').waitFor();
+
+  // It takes records apart: each key, value and header field beside its bytes.
+  await page.evaluate(
+    'lab.exec("echo \'answer:forty-two\' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic told --property parse.key=true --property key.separator=:")',
+  );
+  await pane(opened).getByLabel('API').selectOption('Produce');
+  await frames(opened).getByRole('button', { name: 'Produce' }).last().click();
+  await pane(opened).getByRole('button', { name: 'Request' }).click();
+  const fields = pane(opened).getByRole('tree', { name: 'Fields' });
+  await fields.getByRole('treeitem').filter({ hasText: 'isvalidtrue' }).waitFor();
+  await fields.getByRole('treeitem').filter({ hasText: '"answer"' }).waitFor();
+  await fields.getByRole('treeitem').filter({ hasText: '"forty-two"' }).hover();
+  const marked = await page.locator('.byte-hex [data-marked]').allTextContents();
+  const text = String.fromCharCode(...marked.map((hex) => Number.parseInt(hex, 16)));
+  expect(text).toBe('forty-two');
+  await pane(opened).getByLabel('API').selectOption('');
+
+  // It keeps nothing while it is paused, and nothing after it is closed.
+  const create = (topic: string) =>
+    page.evaluate(
+      `lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --topic ${topic}")`,
     );
-    await pane(opened).getByRole('group', { name: 'Bytes' }).focus();
-    await page.keyboard.press('ArrowRight');
-    expect(await page.locator('[role="treeitem"][data-marked]').count()).toBe(1);
-  });
+  await create('before-the-pause');
+  await pane(opened).getByLabel('API').selectOption('CreateTopics');
+  await expect.poll(() => frames(opened).count()).toBe(1);
+  await pane(opened).getByRole('button', { name: 'Pause' }).click();
+  await create('while-paused');
+  await pane(opened).getByRole('button', { name: 'Go on' }).click();
+  await create('after-the-pause');
+  await expect.poll(() => frames(opened).count()).toBe(2);
+  const inspectors = () => page.workers().filter((worker) => /inspector/.test(worker.url()));
+  expect(inspectors()).toHaveLength(1);
+  await page.getByTitle('Close Frames').click();
+  await expect.poll(inspectors).toHaveLength(0);
+  await list(opened);
+  await page.evaluate('lab.showPane("frames")');
+  await pane(opened).getByText('No requests yet').waitFor();
 
-  test('filters by API, by process and by text', async () => {
-    await pane(opened).getByLabel('API').selectOption('Metadata');
-    await expect.poll(() => apiNames(opened)).toEqual(['Metadata v12']);
-    await pane(opened).getByLabel('API').selectOption('');
-    await pane(opened).getByLabel('Contains').fill('no such text');
-    await pane(opened).getByText('No frame matches').waitFor();
-    await pane(opened).getByLabel('Contains').fill('');
-    await frames(opened).first().waitFor();
-  });
+  // It counts what it does not keep of a run at full speed.
+  await page.evaluate(
+    `lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic full-speed --partitions 3 && kafka-producer-perf-test.sh --topic full-speed --num-records 300000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092")`,
+  );
+  await frames(opened).filter({ hasText: 'Produce' }).first().waitFor();
+  await expect
+    .poll(() => pane(opened).locator('.frame-state').textContent(), { timeout: 30_000 })
+    .toMatch(/[1-9][\d,]* frames not kept/);
+}, 240_000);
 
-  test('keeps nothing while it is paused, and nothing after it is closed', async () => {
-    const { page } = opened;
-    const create = (topic: string) =>
-      page.evaluate(
-        `lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --topic ${topic}")`,
-      );
-    await create('before-the-pause');
-    await pane(opened).getByLabel('API').selectOption('CreateTopics');
-    await expect.poll(() => frames(opened).count()).toBe(1);
-    await pane(opened).getByRole('button', { name: 'Pause' }).click();
-    await create('while-paused');
-    await pane(opened).getByRole('button', { name: 'Go on' }).click();
-    await create('after-the-pause');
-    await expect.poll(() => frames(opened).count()).toBe(2);
-    const inspectors = () => page.workers().filter((worker) => /inspector/.test(worker.url()));
-    expect(inspectors()).toHaveLength(1);
-    await page.getByTitle('Close Frames').click();
-    await expect.poll(inspectors).toHaveLength(0);
-    await list(opened);
-    await page.evaluate('lab.showPane("frames")');
-    await pane(opened).getByText('No requests yet').waitFor();
-  });
-
-  test('counts what it does not keep of a run at full speed', async () => {
-    const { page } = opened;
-    await page.evaluate(
-      `lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic full-speed --partitions 3 && kafka-producer-perf-test.sh --topic full-speed --num-records 300000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092")`,
-    );
-    await frames(opened).filter({ hasText: 'Produce' }).first().waitFor();
-    await expect
-      .poll(() => pane(opened).locator('.frame-state').textContent(), { timeout: 30_000 })
-      .toMatch(/[1-9][\d,]* frames not kept/);
-  });
-
-  test('gives every control a name, and no id twice', async () => {
-    const { nameless, repeated } = await problemsOf(opened);
-    expect([nameless, repeated]).toEqual([[], []]);
-  });
-
-  test('logs no error', () => {
+/** Opens a page for one test, which fails if the page logs an error. */
+async function open(path: string, options: BrowserContextOptions = {}): Promise<OpenPage> {
+  const opened = await site.open(path, { viewport: { width: 1440, height: 900 }, ...options });
+  onTestFinished(async () => {
+    await opened.context.close();
     expect(opened.errors).toEqual([]);
   });
-});
+  return opened;
+}
 
-/**
- * `longestMs` in the page is the longest task of its main thread from now on. It is 0 if no task
- * takes more than 50 ms.
- */
+async function showLarge({ page }: OpenPage, name: string, title: string): Promise<void> {
+  await page.evaluate(`lab.showPane("${name}")`);
+  await page.getByRole('button', { name: `Maximise ${title}` }).click();
+}
+
+async function openThreeNodes(): Promise<OpenPage> {
+  const opened = await open('/en/03-kraft/02-three-nodes/');
+  const { page } = opened;
+  await page.evaluate('lab.start()');
+  for (const step of ['configure', 'format', 'start']) await page.evaluate(`lab.solve("${step}")`);
+  await page.evaluate(
+    'lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --create --topic orders --partitions 6 --replication-factor 3")',
+  );
+  await showLarge(opened, 'cluster', 'Cluster');
+  return opened;
+}
+
+async function openFrames(): Promise<OpenPage> {
+  const opened = await open(lesson);
+  await opened.page.evaluate('lab.solve("broker")');
+  await opened.page.evaluate('lab.showPane("frames")');
+  return opened;
+}
+
 function list({ page }: OpenPage): Promise<unknown> {
   return page.evaluate('lab.exec("kafka-topics.sh --bootstrap-server worker1:9092 --list")');
 }

@@ -56,8 +56,17 @@ describe('a program in the editor, with the network off', () => {
     await storeShows('first');
     expect(await problemsOf(page)).toEqual([]);
     expect(await page.locator('.topology-count').allTextContents()).toContain('1');
-    await page.locator('.topology-node[title^=KSTREAM-AGGREGATE]').getByRole('button').click();
-    await page.locator('.cm-activeLine[data-note*="first"]', { hasText: '.count()' }).waitFor();
+    const operators = await page.locator('.topology-node code').allTextContents();
+    expect(operators).toEqual(['stream', 'flatMapValues', 'groupBy', 'count', 'toStream', 'to']);
+    await page.locator('.topology-node', { hasText: 'count' }).getByRole('button').click();
+    const details = page.locator('.topology-details');
+    await details.getByText('KSTREAM-AGGREGATE-0000000004').waitFor();
+    expect(await details.locator('samp').textContent()).toBe('first: 1');
+    await details.getByRole('button', { name: 'Go to line' }).click();
+    await page.locator('.cm-line.is-marked', { hasText: '.count()' }).waitFor();
+    await expect
+      .poll(() => page.locator('.line-notes samp').allTextContents())
+      .toEqual(['first', 'first', 'first: first', 'first: 1', 'first: 1', 'first: 1']);
     await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+Home');
     await page.keyboard.type('// edited\n');
     await page.keyboard.press('Control+s');
@@ -77,9 +86,7 @@ describe('a program in the editor, with the network off', () => {
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await state.getByText('paused, 2 waiting').waitFor();
-    expect(await page.locator('.topology-node').first().getAttribute('title')).toContain(
-      'Last record: null: third fourth',
-    );
+    await page.locator('.line-notes').getByText('third fourth').waitFor();
     await page.keyboard.press('Enter');
     const topics = page.locator('.topology-topics');
     await topics.getByRole('row', { name: '0 3 fourth fourth' }).waitFor();

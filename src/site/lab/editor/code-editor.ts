@@ -23,8 +23,8 @@ import { tags } from '@lezer/highlight';
 import type { EditHow } from '../running-lab.ts';
 import { type Diff, diffField, diffOf, setDiff } from './editor-diff.ts';
 import { obeyLock } from './editor-lock.ts';
-import { type LineNotes, notesField, setNotes } from './line-notes.ts';
-import { findLines, markedLinesField, markLines } from './marked-lines.ts';
+import { type LineNotes, notesColumn, notesField, setNotes } from './line-notes.ts';
+import { findLines, type LineRange, markedLinesField, markLines } from './marked-lines.ts';
 
 const lineHeightPx = 18;
 
@@ -66,27 +66,36 @@ export class CodeEditor {
     this.#view.focus();
   }
 
-  /** Highlights lines and scrolls to them. A range that is taller than the editor shows its start. */
+  /** Highlights lines, moves the cursor to the first one, and scrolls to them. */
   goToLines(how: EditHow): void {
     const { doc } = this.#view.state;
     const lines = findLines(doc, how);
-    if (lines === undefined) {
-      this.#view.dispatch({ effects: markLines.of(undefined) });
-      return;
-    }
-    const anchor = doc.line(lines.first).from;
-    const range = EditorSelection.range(doc.line(lines.last).to, anchor);
-    const scroll = EditorView.scrollIntoView(range, { y: 'nearest', yMargin: lineHeightPx });
-    this.#view.dispatch({ selection: { anchor }, effects: [markLines.of(lines), scroll] });
+    const cursor = lines && { selection: { anchor: doc.line(lines.first).from } };
+    this.#view.dispatch({ ...cursor, effects: markLines.of(lines) });
+    this.#scrollTo(lines, lineHeightPx);
   }
 
   openSearch(): void {
     openSearchPanel(this.#view);
   }
 
+  /** Scrolls to the notes when they first appear, unless the learner is at work in the editor. */
   showNotes(notes: LineNotes): void {
-    if (notes.size === 0 && this.#view.state.field(notesField).size === 0) return;
+    const { state, hasFocus } = this.#view;
+    const hadNone = state.field(notesField).size === 0;
+    if (notes.size === 0 && hadNone) return;
     this.#view.dispatch({ effects: setNotes.of(notes) });
+    if (!hadNone || hasFocus) return;
+    const lines = { line: Math.min(...notes.keys()), lastLine: Math.max(...notes.keys()) };
+    this.#scrollTo(findLines(state.doc, lines), 0);
+  }
+
+  /** A range that is taller than the editor shows its start. */
+  #scrollTo(lines: LineRange | undefined, yMargin: number): void {
+    if (lines === undefined) return;
+    const { doc } = this.#view.state;
+    const range = EditorSelection.range(doc.line(lines.last).to, doc.line(lines.first).from);
+    this.#view.dispatch({ effects: EditorView.scrollIntoView(range, { y: 'nearest', yMargin }) });
   }
 
   /** Adds what is known about programs only: type errors, completion, types on hovering. */
@@ -176,7 +185,7 @@ export class CodeEditor {
       languageOf(path),
       this.#checks.of([]),
       diffField,
-      notesField,
+      notesColumn,
       markedLinesField,
       obeyLock(onLocked),
       theme,
@@ -241,7 +250,9 @@ const theme = EditorView.theme(
   {
     '&.cm-focused': { outline: 'none' },
     '.cm-scroller': { fontFamily: 'var(--mono-face)', lineHeight: `${lineHeightPx}px` },
-    '.cm-content': { caretColor: 'var(--ink)' },
+    '.cm-content': { caretColor: 'var(--ink)', padding: `0 0 ${lineHeightPx}px` },
+    // A wrapped line continues with a hanging indent.
+    '.cm-line': { paddingLeft: 'calc(6ch + 4px)', textIndent: '-6ch' },
     '.cm-cursor': { borderLeftColor: 'var(--ink)' },
     '.cm-gutters': { background: 'none', color: 'var(--ink-soft)', border: 'none' },
     '.cm-activeLine': { background: 'var(--active-line)' },
@@ -259,7 +270,8 @@ const theme = EditorView.theme(
     },
     '.diff-removed': {
       display: 'block',
-      paddingLeft: '6px',
+      paddingLeft: '4px',
+      textIndent: 0,
       color: 'var(--alert)',
       background: 'var(--alert-faint)',
     },

@@ -6,6 +6,7 @@ import { fill } from '../../../ui/translate.ts';
 import { download } from '../../islands/download.ts';
 import { Embedded } from '../../islands/embedded.tsx';
 import { Button, IconButton, useRepeat } from '../controls.tsx';
+import { MoreMenu } from '../more-menu.tsx';
 import type { Pane } from '../panes/pane.ts';
 import { viewPane } from '../panes/view-pane.tsx';
 import type { EditorContext } from './editor-context.ts';
@@ -46,6 +47,18 @@ function HeaderButtons(props: FileProps): VNode {
   const { file, context } = props;
   return (
     <>
+      <span class="file-shortcuts">
+        <IconButton
+          icon="folder"
+          label={context.text.files}
+          onClick={() => void context.toggleFiles()}
+        />
+        <IconButton
+          icon="search"
+          label={context.words.findInFile}
+          onClick={() => file.editor.openSearch()}
+        />
+      </span>
       <Button
         title="Ctrl-S"
         isEnabled={file.isUnsaved.value}
@@ -54,6 +67,7 @@ function HeaderButtons(props: FileProps): VNode {
         {context.text.save}
       </Button>
       {file.isProgram && <ProgramButtons {...props} />}
+      <FileMenu {...props} />
     </>
   );
 }
@@ -64,23 +78,22 @@ function FileView(props: FileProps): VNode {
     if (isSeen.value) context.current.value = file;
   }, [isSeen.value]);
   useRepeat(isSeen.value && file.isProgram, notesEveryMs, async () => {
-    file.editor.showNotes(file.isUnsaved.value ? new Map() : await readLineNotes(file, context));
+    // Unsaved text has other line numbers than the program, so the notes move with the edits instead.
+    const notes = await readLineNotes(file, context);
+    if (notes.size === 0 || !file.isUnsaved.value) file.editor.showNotes(notes);
   });
   return (
     <div class="editor">
-      <Rail {...props} />
-      <div class="editor-main">
-        <p class="program-status" role="status">
-          {file.status.value}
-        </p>
-        <Offer {...props} />
-        <Embedded node={file.editor.element} />
-      </div>
+      <Offer {...props} />
+      <Embedded node={file.editor.element} />
+      <p class="program-status" role="status">
+        {file.status.value}
+      </p>
     </div>
   );
 }
 
-function Rail({ file, context }: FileProps): VNode {
+function FileMenu({ file, context }: FileProps): VNode {
   const { editor, name, version } = file;
   const { text, words } = context;
   const hasViKeys = 0 < version.value && editor.hasViKeys;
@@ -92,24 +105,16 @@ function Rail({ file, context }: FileProps): VNode {
   };
   const toggleViKeys = () => void context.useViKeys(!hasViKeys).then(() => editor.focus());
   return (
-    <div class="editor-rail">
-      <IconButton icon="folder" label={text.files} onClick={() => void context.toggleFiles()} />
-      <IconButton icon="search" label={words.findInFile} onClick={() => editor.openSearch()} />
-      <IconButton
-        icon="download"
-        label={file.isProgram ? words.downloadProject : fill(words.downloadFile, { name })}
-        onClick={() => (file.isProgram ? downloadProject() : download(name, editor.content))}
-      />
-      <Button
-        class="icon-button"
-        title={text.viKeys}
-        aria-label={text.viKeys}
-        aria-pressed={hasViKeys}
-        onClick={toggleViKeys}
-      >
-        vi
+    <MoreMenu label={fill(words.moreFileActions, { name })}>
+      <Button onClick={() => void context.toggleFiles()}>{text.files}</Button>
+      <Button onClick={() => editor.openSearch()}>{words.findInFile}</Button>
+      <Button onClick={() => (file.isProgram ? downloadProject() : download(name, editor.content))}>
+        {file.isProgram ? words.downloadProject : fill(words.downloadFile, { name })}
       </Button>
-    </div>
+      <Button aria-pressed={hasViKeys} onClick={toggleViKeys}>
+        {text.viKeys}
+      </Button>
+    </MoreMenu>
   );
 }
 

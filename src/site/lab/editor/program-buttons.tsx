@@ -2,7 +2,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
-import { Button, Icon, useRepeat } from '../controls.tsx';
+import { Button, Icon, IconButton, useRepeat } from '../controls.tsx';
 import { originalText } from '../steps/lesson-programs.ts';
 import type { EditorContext } from './editor-context.ts';
 import type { OpenFile } from './open-file.ts';
@@ -49,7 +49,7 @@ export function ProgramButtons({ file, context, isSeen }: FileProps): VNode {
           {text.resetProgram}
         </Button>
       )}
-      {isRunning && <Button onClick={run}>{words.restartProgram}</Button>}
+      {isRunning && <IconButton icon="again" label={words.restartProgram} onClick={run} />}
       <Button
         class="program-switch"
         title={isRunning ? undefined : fill(text.runProgramHint, { name })}

@@ -1,7 +1,7 @@
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { linter, lintGutter, lintKeymap } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
-import { EditorView, hoverTooltip, keymap } from '@codemirror/view';
+import { type EditorView, hoverTooltip, keymap, ViewPlugin } from '@codemirror/view';
 import type { WorkerShape } from '@valtown/codemirror-ts/worker';
 import { wrap } from 'comlink';
 import { asciiTwinOf } from '../../../base/wide-punctuation.ts';
@@ -41,9 +41,12 @@ export async function typeCheck(
       return ascii ? { ...found, message: fill(widePunctuation, { sign, ascii }) } : found;
     });
   return [
-    // Messages to the worker keep their order, so each question is about the newest text.
-    EditorView.updateListener.of(({ docChanged, state }) => {
-      if (docChanged) void worker.updateFile({ path, code: state.doc.toString() });
+    // Messages to the worker keep their order, so each question is about the newest text. The first
+    // message covers what the learner has typed while the compiler was loading.
+    ViewPlugin.define((view) => {
+      const send = () => void worker.updateFile({ path, code: view.state.doc.toString() });
+      send();
+      return { update: ({ docChanged }) => docChanged && send() };
     }),
     linter(lint, { delay: 300 }),
     lintGutter(),

@@ -1,4 +1,4 @@
-import { effect } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PartitionView } from '../../../../monitor/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
@@ -8,14 +8,17 @@ import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';
 import type { PanelContext } from '../panel-context.ts';
 import { ClusterState } from './cluster-state.ts';
-import { ClusterSummary } from './cluster-summary.tsx';
+import { ClusterHeadline, ClusterSummary } from './cluster-summary.tsx';
 import { BrokerTable, QuorumTable } from './cluster-tables.tsx';
 import { MachineActions } from './machine-actions.ts';
-import { MachineCards } from './machine-cards.tsx';
+import { MachineCards, MachineRow } from './machine-cards.tsx';
 import { NetworkForm } from './network-form.tsx';
 import { PartitionList } from './partition-list.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { ZooKeeperTables } from './zookeeper-tables.tsx';
+
+/** A pane that is too short for the summary and the cards shows its machines in one row. */
+const cardsHeightPx = 130;
 
 /**
  * Shows the cluster as its nodes report it over Kafka's protocol, with buttons to stop machines and
@@ -40,15 +43,39 @@ export async function clusterPane({ sandbox, strings, text }: PanelContext): Pro
       state.machines.value = machines;
     },
   });
+  const size = signal({ width: 0, height: Number.POSITIVE_INFINITY });
+  const resizes = new ResizeObserver(() => {
+    const { offsetWidth: width, offsetHeight: height } = pane.element;
+    // A pane behind another tab has no size.
+    if (0 < height) size.value = { width, height };
+  });
   const dispose = () => {
+    resizes.disconnect();
     stopListening();
     watch.dispose();
   };
+  const isShort = computed(() => size.value.height < cardsHeightPx);
   const props = { state, text, actions, machines: sandbox.machines };
-  return viewPane({ id: 'cluster', title: strings.panelCluster, dispose }, (isSeen) => {
+  const Headline = () =>
+    isShort.value ? <ClusterHeadline {...props} paneWidth={size.value.width} /> : null;
+  const Body = () =>
+    isShort.value ? (
+      <MachineRow {...props} />
+    ) : (
+      <ClusterView {...props} onView={(view) => watch.setView(view)} />
+    );
+  const description = {
+    id: 'cluster',
+    title: strings.panelCluster,
+    actions: () => <Headline />,
+    dispose,
+  };
+  const pane = viewPane(description, (isSeen) => {
     effect(() => watch.setPaused(!isSeen.value));
-    return <ClusterView {...props} onView={(view) => watch.setView(view)} />;
+    return <Body />;
   });
+  resizes.observe(pane.element);
+  return pane;
 }
 
 interface ClusterProps {

@@ -32,6 +32,27 @@ export function ClusterSummary(props: { state: ClusterState; text: PanelTexts })
   );
 }
 
+/** The summary in one sentence, for the pane's header. A failed action takes its place. */
+export function ClusterHeadline(props: {
+  state: ClusterState;
+  text: PanelTexts;
+  paneWidth: number;
+}): VNode {
+  const { state, text, paneWidth } = props;
+  const report = state.report.value;
+  const outcome = state.outcome.value;
+  const summary = report === undefined ? text.nothingListens : quorumText(report, state, text);
+  const sentence = typeof outcome === 'string' ? outcome : summary;
+  const brokers = report?.isMetadataStale ? [] : (report?.brokers ?? []);
+  const active = brokers.filter((broker) => broker.state === 'active').length;
+  const counts = 0 < brokers.length && fill(text.brokersActive, { active, all: brokers.length });
+  return (
+    <p class="cluster-headline" title={sentence} style={{ '--pane-width': `${paneWidth}px` }}>
+      {[sentence, counts].filter(Boolean).join(' · ')}
+    </p>
+  );
+}
+
 function MeasuredTimes({ election, pause, text }: Measured & { text: PanelTexts }): VNode {
   const said = (words: string, afterMs: number) => fill(words, { duration: durationText(afterMs) });
   return (

@@ -1,9 +1,11 @@
 import type { VNode } from 'preact';
 import type { ClusterReport } from '../../../../monitor/cluster/cluster-report.ts';
+import type { MachineState } from '../../../../runtime/control/sandbox-control.ts';
 import type { NetworkFault } from '../../../../runtime/provider.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { Button, MachineName } from '../../controls.tsx';
+import { MoreMenu } from '../../more-menu.tsx';
 import type { ClusterState } from './cluster-state.ts';
 import type { MachineActions } from './machine-actions.ts';
 
@@ -27,16 +29,55 @@ export function MachineCards(props: CardsProps): VNode {
   );
 }
 
+/** The machines in one row, for a short pane. Their buttons are in a menu. */
+export function MachineRow(props: CardsProps): VNode {
+  return (
+    <ul class="machine-row" aria-label={props.text.machines}>
+      {props.machines.map((machine) => (
+        <MachineCell key={machine} {...props} machine={machine} />
+      ))}
+    </ul>
+  );
+}
+
+function MachineCell(props: CardProps): VNode {
+  const { machine, state, text } = props;
+  const isRunning = 0 < processesOf(props).servers.length;
+  const { role, broker, isActive, isLeader } = rolesOf(
+    machine,
+    isRunning,
+    state.report.value,
+    text,
+  );
+  const faults = faultsOf(machine, state.faults.value, text);
+  const status = faults || (isRunning ? broker : text.notRunning);
+  return (
+    <li data-machine={machine} data-leader={isLeader || undefined}>
+      <p>
+        <MachineName machine={machine} />
+        <span title={status} data-well={isRunning && isActive && faults === ''}>
+          {role !== '' && <b>{role}</b>} <span>{status}</span>
+        </span>
+      </p>
+      <MoreMenu label={fill(text.machineActions, { machine })}>
+        <MachineButtons {...props} />
+      </MoreMenu>
+    </li>
+  );
+}
+
 function MachineCard(props: CardProps): VNode {
-  const { machine, machines, state, text, actions } = props;
-  const { servers = [], ended = [] } =
-    state.machines.value.find(({ name }) => name === machine) ?? {};
-  const running = servers.map(
+  const { machine, state, text } = props;
+  const running = processesOf(props).servers.map(
     ({ pid, config }) => `${fill(text.running, { pid })} · ${fileOf(config)}`,
   );
-  const isRunning = 0 < servers.length;
-  const { roles, isLeader } = rolesOf(machine, isRunning, state.report.value, text);
-  const named = (name: string) => ({ 'aria-label': fill(name, { machine }) });
+  const { node, role, broker, isLeader } = rolesOf(
+    machine,
+    0 < running.length,
+    state.report.value,
+    text,
+  );
+  const roles = [node, role, broker].filter(Boolean).join(' · ');
   return (
     <li class="machine-card" data-machine={machine} data-leader={isLeader || undefined}>
       <h3>
@@ -46,32 +87,48 @@ function MachineCard(props: CardProps): VNode {
       <p class="card-line">{roles}</p>
       <p class="card-line is-alert">{faultsOf(machine, state.faults.value, text) || null}</p>
       <div class="card-actions">
-        <Button
-          {...named(text.killMachine)}
-          isEnabled={isRunning}
-          onClick={() => actions.kill(machine)}
-        >
-          {text.kill}
-        </Button>
-        <Button
-          {...named(text.stopMachine)}
-          isEnabled={isRunning}
-          onClick={() => actions.stop(machine)}
-        >
-          {text.stop}
-        </Button>
-        <Button
-          {...named(text.startMachine)}
-          title={!isRunning && ended.length === 0 ? text.neverRan : undefined}
-          isEnabled={0 < ended.length}
-          onClick={() => actions.start(machine)}
-        >
-          {text.start}
-        </Button>
-        {1 < machines.length && <NetworkSwitch {...props} />}
+        <MachineButtons {...props} />
       </div>
     </li>
   );
+}
+
+function MachineButtons(props: CardProps): VNode {
+  const { machine, machines, text, actions } = props;
+  const { servers, ended } = processesOf(props);
+  const isRunning = 0 < servers.length;
+  const named = (name: string) => ({ 'aria-label': fill(name, { machine }) });
+  return (
+    <>
+      <Button
+        {...named(text.killMachine)}
+        isEnabled={isRunning}
+        onClick={() => actions.kill(machine)}
+      >
+        {text.kill}
+      </Button>
+      <Button
+        {...named(text.stopMachine)}
+        isEnabled={isRunning}
+        onClick={() => actions.stop(machine)}
+      >
+        {text.stop}
+      </Button>
+      <Button
+        {...named(text.startMachine)}
+        title={!isRunning && ended.length === 0 ? text.neverRan : undefined}
+        isEnabled={0 < ended.length}
+        onClick={() => actions.start(machine)}
+      >
+        {text.start}
+      </Button>
+      {1 < machines.length && <NetworkSwitch {...props} />}
+    </>
+  );
+}
+
+function processesOf({ machine, state }: CardProps): Pick<MachineState, 'servers' | 'ended'> {
+  return state.machines.value.find(({ name }) => name === machine) ?? { servers: [], ended: [] };
 }
 
 /** One button that changes its job, so that it keeps the focus. */
@@ -88,13 +145,22 @@ function NetworkSwitch({ machine, state, text, actions }: CardProps): VNode {
   );
 }
 
+/** A text is empty if it does not apply to the machine. */
+interface Roles {
+  readonly node: string;
+  readonly role: string;
+  readonly broker: string;
+  readonly isLeader: boolean;
+  readonly isActive: boolean;
+}
+
 /** A stopped process has no role, even if the cluster has not noticed yet. */
 function rolesOf(
   machine: string,
   isRunning: boolean,
   report: ClusterReport | undefined,
   text: PanelTexts,
-): { readonly roles: string; readonly isLeader: boolean } {
+): Roles {
   const isHere = (node: { readonly machine: string | undefined }) => node.machine === machine;
   const { voters = [], observers = [], leaderId } = report?.quorum ?? {};
   const [voter, observer] = [voters.find(isHere), observers.find(isHere)];
@@ -105,12 +171,13 @@ function rolesOf(
     ? [text.isVoter, text.isLeader]
     : [observer && text.isObserver, 'controller'];
   const isBroker = broker !== undefined && (isRunning || broker.state !== 'active');
-  const parts = [
-    nodeId !== undefined && `${text.node} ${nodeId}`,
-    isRunning && inQuorum[Number(isLeader)],
-    isBroker && `${text.isBroker} ${text[broker.state]}`,
-  ];
-  return { roles: parts.filter(Boolean).join(' · '), isLeader };
+  return {
+    node: nodeId === undefined ? '' : `${text.node} ${nodeId}`,
+    role: (isRunning && inQuorum[Number(isLeader)]) || '',
+    broker: isBroker ? `${text.isBroker} ${text[broker.state]}` : '',
+    isLeader,
+    isActive: broker?.state === 'active',
+  };
 }
 
 /** Describes the cut and slow links of a machine. */

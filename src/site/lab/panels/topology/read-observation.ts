@@ -22,6 +22,13 @@ const node = z.object({
   predecessors: names,
 });
 const subTopology = z.object({ id: count, isGlobal: z.boolean(), nodes: listOf(node, nodesMax) });
+const place = z.object({
+  node: text,
+  path: text,
+  line: count,
+  column: z._default(count, 0),
+  method: z._default(text, ''),
+});
 const entries = listOf(z.tuple([text, text]), shownRowsMax);
 const record = z.object({ partition: count, offset: count, key: text, value: text });
 const windowEvent = z.object({
@@ -45,7 +52,7 @@ const observation = z.object({
   isPaused: z.boolean(),
   waitingRecords: count,
   subTopologies: listOf(subTopology, nodesMax),
-  places: z._default(listOf(z.object({ node: text, path: text, line: count }), nodesMax), []),
+  places: z._default(listOf(place, nodesMax), []),
   edges: listOf(z.object({ from: text, to: text, records: count, last: text }), edgesMax),
   stores: listOf(z.object({ name: text, entries, hasMore: z.boolean() }), tablesMax),
   topics: listOf(z.object({ name: text, records: listOf(record, shownRowsMax) }), tablesMax),

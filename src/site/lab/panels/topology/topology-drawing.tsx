@@ -1,11 +1,11 @@
-import type { RefObject, VNode } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { DescribedNode } from '../../../../streams/topology/topology-description.ts';
+import { Fragment, type VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
-import { Button, IconButton } from '../../controls.tsx';
+import { Button, Icon } from '../../controls.tsx';
 import type { PanelContext } from '../panel-context.ts';
-import { flowOf, inFlowOrder, shortName } from './node-flow.ts';
+import { type Flow, flowOf } from './node-flow.ts';
+import { feeds, type Operator, operatorsOf, repartitionTopicsOf } from './operators.ts';
 import type { Instance } from './streams-instances.ts';
 
 interface DrawingProps {
@@ -14,141 +14,143 @@ interface DrawingProps {
   readonly onLine: PanelContext['openLine'];
 }
 
-/** Heights in rows. The font's size makes all rows fit into the pane. */
-const headingRows = 1.6;
-const rowEm = 1.65;
-const fontPx = { least: 7, usual: 12, most: 24 };
-const zoomFactor = 1.25;
+type OperatorProps = DrawingProps & { readonly operator: Operator };
 
-/** A topology as a list of operators in the order of the records' way. Lines beside it are its edges. */
+/** Lists the program's operators in flow order. A click on one shows its nodes and stores. */
 export function TopologyDrawing(props: DrawingProps): VNode {
   const { instances, text } = props;
-  const { applicationId: application = '', subTopologies = [] } =
-    instances.at(-1)?.observation ?? {};
-  const all = subTopologies.flatMap(({ nodes }) => nodes);
-  const rows = rowsAbove(all, all.length) + subTopologies.length * headingRows;
-  const drawing = useRef<HTMLElement>(null);
-  const fitting = Math.min(fontPx.usual, useHeightOfParent(drawing) / (rows * rowEm));
-  const [zoom, setZoom] = useState(1);
-  const size = Math.max(fontPx.least, fitting) * zoom;
+  const {
+    applicationId = '',
+    subTopologies = [],
+    places = [],
+  } = instances.at(-1)?.observation ?? {};
+  const [chosenNode, choose] = useState('');
+  const stages = subTopologies.map((each) => ({
+    ...each,
+    operators: operatorsOf(each.nodes, places),
+  }));
+  const writersOf = (topics: readonly string[]) =>
+    stages.filter(({ nodes }) =>
+      repartitionTopicsOf(nodes, 'sink').some((topic) => topics.includes(topic)),
+    );
+  const rows = stages.reduce((sum, { operators }) => sum + operators.length + 2, -1);
   return (
     <section
-      ref={drawing}
       class="topology-drawing"
-      aria-label={fill(text.topologyDrawing, { application })}
+      style={{ '--rows': rows }}
+      aria-label={fill(text.topologyDrawing, { application: applicationId })}
     >
-      <span class="topology-zoom">
-        <IconButton
-          icon="remove"
-          label={text.zoomOut}
-          isEnabled={fontPx.least < size}
-          onClick={() => setZoom(zoom / zoomFactor)}
-        />
-        <Button class="icon-button" isEnabled={zoom !== 1} onClick={() => setZoom(1)}>
-          {text.zoomFit}
-        </Button>
-        <IconButton
-          icon="add"
-          label={text.zoomIn}
-          isEnabled={size < fontPx.most}
-          onClick={() => setZoom(zoom * zoomFactor)}
-        />
-      </span>
-      <div style={{ fontSize: `${size}px`, '--row': `${rowEm}em` }}>
-        {subTopologies.map(({ id, nodes }) => (
-          <SubTopology key={id} {...props} id={id} nodes={inFlowOrder(nodes)} />
-        ))}
-      </div>
+      {stages.map(({ id, nodes, operators }, at) => {
+        const topics = repartitionTopicsOf(nodes, 'source');
+        const writers = writersOf(topics);
+        const isFromAbove = writers.length === 1 && writers[0] === stages[at - 1];
+        const ids = writers.map((writer) => writer.id).join(', ');
+        const chosen = operators.find(({ output }) => output.name === chosenNode);
+        return (
+          <Fragment key={id}>
+            {0 < writers.length && (
+              <p class="topology-link" title={topics.join(', ')}>
+                {isFromAbove ? text.repartition : fill(text.repartitionFrom, { ids })}
+              </p>
+            )}
+            <div class="topology-stage">
+              <header>
+                <h3>{fill(text.subTopology, { id })}</h3>
+                {text.recordsOut}
+              </header>
+              <div>
+                <Edges operators={operators} />
+                <ol>
+                  {operators.map((operator) => (
+                    <OperatorRow
+                      key={operator.output.name}
+                      {...props}
+                      operator={operator}
+                      isChosen={operator === chosen}
+                      onClick={() => choose(operator === chosen ? '' : operator.output.name)}
+                    />
+                  ))}
+                </ol>
+              </div>
+              {chosen && <OperatorDetails key={chosenNode} {...props} operator={chosen} />}
+            </div>
+          </Fragment>
+        );
+      })}
     </section>
   );
 }
 
-function SubTopology(props: DrawingProps & { id: number; nodes: readonly DescribedNode[] }): VNode {
-  const { id, nodes, text } = props;
-  const edges = nodes.flatMap(({ successors }, from) =>
-    successors.map((name) =>
-      edgePath(
-        nodes,
-        from,
-        nodes.findIndex((node) => node.name === name),
-      ),
-    ),
+/** An edge to the next row is straight. One that passes other rows bends around them. */
+function Edges({ operators }: { readonly operators: readonly Operator[] }): VNode {
+  const paths = operators.flatMap((source, from) =>
+    operators.flatMap((target, to) => {
+      if (!feeds(source, target)) return [];
+      const bend = to === from + 1 ? 1 : Math.max(-0.2, 0.3 - 0.1 * (to - from));
+      return `M1 ${from + 0.5}C${bend} ${from + 0.5} ${bend} ${to + 0.5} 1 ${to + 0.5}`;
+    }),
   );
   return (
-    <div class="topology-stage">
-      <h3>{fill(text.subTopology, { id })}</h3>
-      <div>
-        <svg viewBox={`0 0 1.4 ${rowsAbove(nodes, nodes.length)}`} aria-hidden="true">
-          <path d={edges.join(' ')} />
-        </svg>
-        <ol>
-          {nodes.map((node) => (
-            <Node key={node.name} {...props} node={node} />
-          ))}
-        </ol>
-      </div>
-    </div>
+    <svg viewBox={`0 0 2 ${operators.length}`} preserveAspectRatio="none" aria-hidden="true">
+      <path d={paths.join(' ')} />
+    </svg>
   );
 }
 
-function Node({ node, instances, text, onLine }: DrawingProps & { node: DescribedNode }): VNode {
-  const observations = instances.map(({ observation }) => observation);
-  const { records, last } = flowOf(
-    node,
-    observations.flatMap(({ edges }) => edges),
-  );
-  const { machine = '', observation } = instances.at(-1) ?? {};
-  const place = observation?.places.find((each) => each.node === node.name);
-  const entriesOf = (store: string) =>
-    observations
-      .flatMap(({ stores }) => stores.filter(({ name }) => name === store))
-      .flatMap(({ entries }) => entries.map((entry) => entry.join(' ')));
-  const lastRecord = last === '' ? '' : `\n${fill(text.lastRecord, { record: last })}`;
+function OperatorRow(props: OperatorProps & { isChosen: boolean; onClick: () => void }): VNode {
+  const { label, nodes } = props.operator;
+  const { records } = outputOf(props);
   return (
-    <li class="topology-node" data-kind={node.kind} title={node.name + lastRecord}>
-      <p>
-        <code>{shortName(node.name)}</code>
-        {place !== undefined && (
-          <Button onClick={() => onLine(machine, place.path, place.line)}>
-            {fill(text.line, { line: place.line })}
-          </Button>
-        )}
+    <li class="topology-node">
+      <Button aria-expanded={props.isChosen} onClick={props.onClick}>
+        <code>{label}</code>
+        {nodes.some(({ stores }) => 0 < stores.length) && <Icon name="store" />}
+        <small>{nodes.flatMap(({ topics }) => topics).join(', ')}</small>
         {/* A new element starts its animation again. */}
         <b key={records} class="topology-count" data-has-records={0 < records}>
           {records}
         </b>
-      </p>
-      {0 < node.topics.length && <p class="topology-detail">{node.topics.join(', ')}</p>}
-      {node.stores.map((store) => (
-        <p key={store} class="topology-detail" title={store}>
-          {`${text.storeShort} ${entriesOf(store).join(', ') || text.storeEmpty}`}
-        </p>
-      ))}
+      </Button>
     </li>
   );
 }
 
-/** A node has a row for its name, one for its topics, and one for each store. */
-function rowsAbove(nodes: readonly DescribedNode[], index: number): number {
-  const heights = nodes.map(({ topics, stores }) => 1 + Math.min(1, topics.length) + stores.length);
-  return heights.slice(0, index).reduce((sum, rows) => sum + rows, 0);
+function OperatorDetails(props: OperatorProps): VNode {
+  const { operator, instances, text, onLine } = props;
+  const { nodes, place } = operator;
+  const { last } = outputOf(props);
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => void element.current?.scrollIntoView({ block: 'nearest' }), []);
+  const entriesOf = (store: string) =>
+    instances
+      .flatMap(({ observation }) => observation.stores.filter(({ name }) => name === store))
+      .flatMap(({ entries }) => entries.map((entry) => entry.join(': ')));
+  return (
+    <div class="topology-details" ref={element}>
+      {nodes.map(({ name, topics }) => (
+        <p key={name}>
+          <code>{[name, ...topics].join(' · ')}</code>
+        </p>
+      ))}
+      {[...new Set(nodes.flatMap(({ stores }) => stores))].map((name) => (
+        <p key={name}>
+          {fill(text.store, { name })}
+          <samp>{entriesOf(name).join('\n') || text.storeEmpty}</samp>
+        </p>
+      ))}
+      {last !== '' && <p>{fill(text.lastRecord, { record: last })}</p>}
+      {place !== undefined && (
+        <Button onClick={() => onLine(instances.at(-1)?.machine ?? '', place.path, place.line)}>
+          {fill(text.line, { line: place.line })}
+        </Button>
+      )}
+    </div>
+  );
 }
 
-/** An edge to the next node is straight. One that passes other nodes bends around them. */
-function edgePath(nodes: readonly DescribedNode[], from: number, to: number): string {
-  const [start, end] = [rowsAbove(nodes, from) + 0.5, rowsAbove(nodes, to) + 0.5];
-  const bend = to === from + 1 ? 1 : Math.max(-0.2, 0.6 - 0.1 * (to - from));
-  return `M1 ${start}C${bend} ${start} ${bend} ${end} 1 ${end}`;
-}
-
-function useHeightOfParent(child: RefObject<HTMLElement | null>): number {
-  const [height, setHeight] = useState(Number.POSITIVE_INFINITY);
-  useLayoutEffect(() => {
-    const parent = child.current?.parentElement;
-    if (!parent) return;
-    const observer = new ResizeObserver(() => setHeight((known) => parent.clientHeight || known));
-    observer.observe(parent);
-    return () => observer.disconnect();
-  }, []);
-  return height;
+function outputOf({ operator, instances }: OperatorProps): Flow {
+  return flowOf(
+    operator.output,
+    instances.flatMap(({ observation }) => observation.edges),
+  );
 }

@@ -56,9 +56,13 @@ function TopologyView(props: Topology & { readonly isSeen: ReadonlySignal<boolea
     await instances.refresh();
     shown.value = instances.shown;
   });
+  // One instance that runs as usual needs no words, and the drawing needs the room.
+  const [first, second] = shown.value;
+  const isUsual =
+    first !== undefined && !second && stateOf(first) === 'RUNNING' && !isPaused(first);
   return (
     <div class="topology">
-      <p class="topology-state" role="status">
+      <p class="topology-state" role="status" data-usual={isUsual}>
         {summaryText(shown.value, instances.invalidPath, text)}
       </p>
       {0 < shown.value.length && (
