@@ -27,8 +27,14 @@ test('what a learner typed is text, never markup', () => {
 
 test('the table speaks without its drawings', () => {
   const html = runTableHtml(runs, zh);
-  expect(html.match(/<th scope="col"/g)).toHaveLength(4);
-  expect(html.match(/<svg aria-hidden="true">/g)).toHaveLength(4);
+  expect(html.match(/<th scope="col"/g)).toHaveLength(5);
+  expect(html.match(/<svg aria-hidden="true">/g)).toHaveLength(2);
+});
+
+test('each percentile has its own cell, with its unit', () => {
+  const html = runTableHtml(parsePerfOutput(line(50, 12096), command), en);
+  const cells = [...html.matchAll(/<td class="latency">(.*?) <small>ms/g)].map(([, cell]) => cell);
+  expect(cells).toEqual(['4', '9', '12,096']);
 });
 
 test('the copy is CSV with every figure', () => {
