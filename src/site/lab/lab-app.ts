@@ -9,6 +9,7 @@ import { toSolutionCommand } from '../../course/solution.ts';
 import type { BootOptions, Sandbox } from '../../runtime/provider.ts';
 import { fill, textsIn } from '../../ui/translate.ts';
 import { classEnvironment, classGateway } from '../classroom/class-gateway.ts';
+import { bootStepIn } from '../i18n/boot-steps.ts';
 import { workbenchTexts } from '../i18n/workbench-texts.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
 import { forgetProgress, readProgress } from '../islands/progress-store.ts';
@@ -114,7 +115,7 @@ class LabApp implements RunningLab, StepsLab {
       keepAs: this.#slot.id,
       gateway: classGateway(),
       env: lesson.lab.classCluster ? classEnvironment(lesson.lab.machines) : undefined,
-      onProgress: (step) => setStatus(`${text.starting}: ${step}`),
+      onProgress: (step) => setStatus(`${text.starting}: ${bootStepIn(lesson.lang, step)}`),
       onFailure: (reason) => this.#notes.showFailure(fill(text.labLost, { reason })),
     };
     if (readFlag(this.#unpreparedFlag)) await forgetSlot(this.#slot.id);
