@@ -1,6 +1,7 @@
 import type { FileContent } from './provider.ts';
 
-export const kafkaHome = '/opt/kafka_2.13-3.8.0';
+export const kafkaVersion = '3.8.0';
+export const kafkaHome = `/opt/kafka_2.13-${kafkaVersion}`;
 
 const sources = import.meta.glob<string>(
   ['../../sandboxes/kafka/bin/*', '../../sandboxes/kafka/config/**/*'],

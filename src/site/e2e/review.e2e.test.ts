@@ -18,7 +18,7 @@ async function answer(question, isRight: boolean) {
   await question.getByRole('button').click();
 }
 
-test('a missed question comes back, in either language, until its first try is right', async () => {
+test('a missed question comes back, in either language, and later again once its first try is right', async () => {
   const { page, context, errors } = await site.open('/en/00-start/02-producer/');
   const shown = page.locator('.question:visible');
   expect(await shown.first().getByRole('link').count()).toBe(0);
@@ -36,10 +36,19 @@ test('a missed question comes back, in either language, until its first try is r
   expect(await problemsOf(page)).toEqual([]);
 
   await page.reload();
-  await page.getByText('目前没有错题。').waitFor();
+  await page.getByText('目前没有要复习的题。').waitFor();
   expect(await shown.count()).toBe(0);
+  expect(await page.locator('[data-upcoming] small').allTextContents()).toEqual(['3天后，2 道题']);
   await page.getByRole('checkbox').check();
   expect(await shown.count()).toBeGreaterThan(90);
+
+  await page.clock.setFixedTime(Date.now() + 4 * 86_400_000);
+  await page.goto(`${site.origin}/en/review/`);
+  await expect.poll(() => shown.count()).toBe(2);
+  await answer(shown.first(), true);
+  await page.getByText('1 question in 7 days').waitFor();
+  expect(await page.locator('[data-count-due]').textContent()).toBe('1');
+  expect(await page.locator('[data-next-lesson] a').textContent()).toBe('Your first message');
   expect(errors).toEqual([]);
   await context.close();
 });

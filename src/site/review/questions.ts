@@ -1,16 +1,14 @@
-import { readFlag, storeFlag } from '../lab/stored-flag.ts';
-import { storageName } from '../site-url.ts';
+import { storeAnswer } from './answers.ts';
 
-/** Judges the answers to this page's questions, and marks those that the learner has missed before. */
+/** Judges the answers to this page's questions, and stores them for the review page. */
 export function connectQuestions(): void {
   for (const form of document.querySelectorAll<HTMLFormElement>('form[data-question]')) {
-    const flag = storageName(`missed:${form.dataset['question']}`);
-    form.toggleAttribute('data-missed', readFlag(flag));
+    const question = form.dataset['question'] ?? '';
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       const isRight = new FormData(form).get('choice') === form.dataset['right'];
-      // A second try comes after the explanation, so it does not clear the mark.
-      if (!isRight || form.dataset['verdict'] === undefined) storeFlag(flag, !isRight);
+      // A second try comes after the explanation, so it does not count as correct.
+      if (!isRight || form.dataset['verdict'] === undefined) storeAnswer(question, isRight);
       showVerdict(form, isRight);
     });
   }
