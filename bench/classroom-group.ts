@@ -9,9 +9,10 @@ import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { Consumer } from '../../src/client/consumer/consumer.ts';
-import { Producer } from '../../src/client/producer/producer.ts';
-import { freePort } from '../../src/host/nodejs/free-port.ts';
+import { fail, root } from '../scripts/lib.mjs';
+import { Consumer } from '../src/client/consumer/consumer.ts';
+import { Producer } from '../src/client/producer/producer.ts';
+import { freePort } from '../src/host/nodejs/free-port.ts';
 import {
   adminAs,
   ClusterClass,
@@ -20,11 +21,10 @@ import {
   readAs,
   startNamedCluster,
   writeAs,
-} from '../../src/testing/classroom/cluster-class.ts';
-import { findApacheKafka } from '../../src/testing/processes/apache-kafka.ts';
-import { atExit } from '../../src/testing/processes/at-exit.ts';
-import { apacheKafkaLauncher } from '../../src/testing/processes/broker-process.ts';
-import { fail, root } from '../lib.mjs';
+} from '../src/testing/classroom/cluster-class.ts';
+import { findApacheKafka } from '../src/testing/processes/apache-kafka.ts';
+import { atExit } from '../src/testing/processes/at-exit.ts';
+import { apacheKafkaLauncher } from '../src/testing/processes/broker-process.ts';
 
 const { values } = parseArgs({
   options: { learners: { type: 'string', default: '300' }, apache: { type: 'boolean' } },
