@@ -24,6 +24,16 @@ async function openExample(page: Page, title: string): Promise<(at: number) => P
   return (at) => example.locator('[data-action=run]').nth(at).click();
 }
 
+test('a new playground needs only Enter to send its first record', async () => {
+  const { page, context, errors } = await site.open('/en/playground/');
+  await page.getByRole('button', { name: 'Start lab' }).click();
+  await shows(page, 'worker1', "echo 'hello'");
+  await page.keyboard.press('Enter');
+  await shows(page, 'worker1-2', 'hello');
+  expect(errors).toEqual([]);
+  await context.close();
+});
+
 test('the examples for kafkajs and Streams run on one broker', async () => {
   const { page, context, errors } = await site.open('/en/playground/');
   expect(await page.evaluate('lab.machines')).toEqual(['worker1']);
@@ -83,6 +93,7 @@ test('Share carries three KRaft nodes, a file and typed commands to another brow
 test('EFAK shows the brokers of the ZooKeeper setup', async () => {
   const { page, context } = await site.open('/en/playground/?setup=zookeeper');
   await openExample(page, 'EFAK');
+  await page.getByText('Log in as admin with the password 123456.').waitFor();
   await page.getByRole('button', { name: 'Start EFAK' }).click();
   const efak = page.frameLocator('[data-lab-panel] iframe');
   await efak.locator('input[type=password]').waitFor(patiently);

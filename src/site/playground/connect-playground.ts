@@ -1,4 +1,4 @@
-import { pageLab, pageSandbox, runShown } from './page-lab.ts';
+import { onPlainStart, pageLab, pageSandbox, runShown } from './page-lab.ts';
 import { efakArchive, efakScript, efakUrl, homeFolder } from './setups.ts';
 import { visit } from './visit.ts';
 
@@ -9,6 +9,7 @@ onClick('[data-start-efak]', startEfak);
 onClick('[data-download]', ({ dataset }) => download(dataset['download'] ?? ''));
 const { link } = visit;
 if (link !== undefined) void import('./link-view.tsx').then(({ showLink }) => showLink(link));
+else onPlainStart(() => import('./first-try.ts').then(({ prepareFirstTry }) => prepareFirstTry()));
 
 /** Shows a failure in the element after the button. */
 function onClick(selector: string, act: (button: HTMLElement) => Promise<void>): void {

@@ -16,6 +16,18 @@ export function pageSandbox(): Sandbox | undefined {
   return sandbox;
 }
 
+/** Calls `act` when the visitor starts the lab with its own button, and not by running a command. */
+export function onPlainStart(act: () => Promise<void>): void {
+  const onClick = ({ target }: Event) => {
+    const isStart =
+      target instanceof Element &&
+      target.closest('[data-action="start"], [data-action="open-lab"]');
+    // The lab itself reports a start that fails.
+    if (isStart && !pageLab().isStarted) setTimeout(() => act().catch(() => undefined));
+  };
+  document.addEventListener('click', onClick, { capture: true });
+}
+
 /** Returns the topics that have a pane in the lab. */
 export function drawnTopics(): readonly string[] {
   const tabs = document.querySelectorAll<HTMLElement>('[data-pane-tab^="topic:"]');

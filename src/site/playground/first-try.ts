@@ -1,0 +1,23 @@
+import { consume, create, produce } from './example-commands.ts';
+import { pageLab, pageSandbox, runShown } from './page-lab.ts';
+
+const topic = 'demo';
+
+/** Gives a new playground a topic and a consumer, and leaves a producer's command at the prompt. */
+export async function prepareFirstTry(): Promise<void> {
+  const lab = pageLab();
+  await lab.start();
+  if (pageSandbox()?.restored !== undefined) return;
+  if ((await runShown(create(topic))) !== 0) return;
+  await lab.runInTerminal({
+    machine: 'worker1',
+    terminal: 2,
+    command: consume(topic),
+    ifBusy: 'elsewhere',
+    takesFocus: false,
+  });
+  await lab.showPane(`topic:${topic}`);
+  await lab.showPane('worker1');
+  // The visitor may have begun to type.
+  if (/\$\s*$/.test(lab.screen('worker1'))) await lab.type('worker1', produce(topic, 'hello'));
+}
