@@ -4,7 +4,9 @@ import { InlineCode } from '../checklist/inline-code.tsx';
 import { Command } from './command-view.tsx';
 import type { DrillTexts } from './drill-texts.ts';
 import { valuesOf } from './drill-values.ts';
+import { LagChart } from './lag-chart.tsx';
 import { checklistOf } from './on-call-checklist.ts';
+import { secondsSpent } from './time-spent.ts';
 import type { Visit } from './visit.ts';
 
 const shownCharactersMax = 24;
@@ -24,11 +26,15 @@ export function Brief({ visit, text }: { readonly visit: Visit; readonly text: D
       )}
       <figure class="drill-complaint">
         <figcaption>
-          <b>{text.from}</b> <span>{fill(text.number, { seed: drill.seed })}</span>
+          <b>{text.from}</b>{' '}
+          <span>
+            {fill(text.number, { seed: drill.seed })} · <TimeSpent text={text} />
+          </span>
         </figcaption>
         <p>
           <InlineCode text={fill(text[drill.fault.symptom], values)} />
         </p>
+        <LagChart scene={drill.scene} text={text} />
       </figure>
       <details class="drill-runbook" open>
         <summary>{text.runbook}</summary>
@@ -56,4 +62,10 @@ export function Brief({ visit, text }: { readonly visit: Visit; readonly text: D
       </details>
     </>
   );
+}
+
+function TimeSpent({ text }: { readonly text: DrillTexts }) {
+  const seconds = secondsSpent.value;
+  const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+  return <span role="timer">{fill(text.timeSpent, { time })}</span>;
 }

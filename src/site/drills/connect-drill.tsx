@@ -1,14 +1,17 @@
 import { render } from 'preact';
 import type { CheckResult } from '../../course/check.ts';
+import { appMachine } from '../../drills/places.ts';
 import { faultIds } from '../../drills/seed.ts';
 import { fill, textsIn } from '../../ui/translate.ts';
 import { lang } from '../i18n/page-language.ts';
 import { readFlag, storeFlag } from '../lab/stored-flag.ts';
+import { onPlainStart, pageLab, pageSandbox } from '../playground/page-lab.ts';
 import { storageName } from '../site-url.ts';
 import { Brief } from './brief-view.tsx';
 import { lessonIdOf } from './drill-lesson.ts';
 import { addSolved, randomSeed, readSolved, storeNextSeed } from './drill-progress.ts';
 import { drillTexts } from './drill-texts.ts';
+import { countTime } from './time-spent.ts';
 import { visit } from './visit.ts';
 
 const text = textsIn(drillTexts, lang);
@@ -19,6 +22,8 @@ let isDebriefed = readFlag(debriefedFlag);
 
 render(<Brief visit={visit} text={text} />, place('brief'));
 void showOutcome();
+countTime(() => pageLab().isRunning && !isDebriefed);
+onPlainStart(showServices);
 
 place('give-up').addEventListener('click', async () => {
   if (!confirm(text.giveUpConfirm)) return;
@@ -36,6 +41,14 @@ document.addEventListener('lesson:checked', async (event) => {
   await endDrill();
   place('debrief').scrollIntoView({ block: 'start' });
 });
+
+/** Runs the runbook's first command, so that a new drill does not open on an empty terminal. */
+async function showServices(): Promise<void> {
+  await pageLab().start();
+  if (pageSandbox()?.restored !== undefined) return;
+  const how = { machine: appMachine, terminal: 1, ifBusy: 'elsewhere', takesFocus: false } as const;
+  await pageLab().runInTerminal({ ...how, command: 'svc status' });
+}
 
 function place(name: string): HTMLElement {
   const element = document.querySelector<HTMLElement>(`[data-drill-${name}]`);

@@ -11,6 +11,11 @@ const en = {
   badSeed:
     '“{seed}” is not the number of a drill. A number is from 1 to {max}. Here is drill {instead} instead.',
   from: 'From customer support',
+  timeSpent: 'Time spent {time}',
+  lag: 'Lag: records accepted and not yet processed',
+  lagIdle: 'Start the lab to see the live lag.',
+  minutesAgo: '{minutes} minutes ago',
+  now: 'now',
   orders: 'orders',
   payments: 'payments',
   parcels: 'parcels',
@@ -92,6 +97,11 @@ const zh: typeof en = {
   badSeed:
     '“{seed}”不是有效的演练编号，编号应为 1 到 {max} 的整数。已改为打开第 {instead} 号演练。',
   from: '客服反馈',
+  timeSpent: '已用时 {time}',
+  lag: '积压：已受理但还没处理的记录',
+  lagIdle: '启动实验后，这里显示实时积压。',
+  minutesAgo: '{minutes} 分钟前',
+  now: '现在',
   orders: '订单',
   payments: '付款单',
   parcels: '运单',

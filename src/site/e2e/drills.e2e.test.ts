@@ -22,12 +22,18 @@ test('a learner repairs a drill after a reload, reads the debrief, and gets anot
   const text = () => page.locator('main').textContent();
   await page.getByRole('button', { name: 'Start lab' }).click();
   await page.evaluate('lab.ready');
+  const lag = async () => Number(await page.locator('[data-lag]').textContent());
+  const timeSpent = () => page.getByRole('timer').textContent();
+  await expect.poll(() => page.evaluate("lab.screen('app')"), patiently).toContain('running (pid');
+  await expect.poll(lag, patiently).toBeGreaterThan(20);
+  await expect.poll(timeSpent, patiently).not.toBe('Time spent 0:00');
   await page.getByRole('button', { name: 'Check', exact: true }).click();
   await expect.poll(text, patiently).toMatch(/\d+ of \d+ recent records were on time/);
   expect(await text()).toContain(scene.topic);
   expect(await page.locator('body').ariaSnapshot()).not.toMatch(/too large|max\.message/);
 
   await page.reload();
+  expect(await timeSpent()).not.toBe('Time spent 0:00');
   await page.evaluate('lab.ready');
   // The brokers need some time to come back. Only then is the record refused again.
   const follow = `tail -n 0 -f /var/log/${scene.producer}.log | grep -m 1 Large`;
@@ -38,6 +44,7 @@ test('a learner repairs a drill after a reload, reads the debrief, and gets anot
   await page.evaluate(`lab.type('app', ${JSON.stringify(`${fault.repair.join(' && ')}\r`)})`);
   await expect.poll(text, patiently).toContain('Debrief: a record that is too large');
   expect(await text()).toContain('Faults solved: 1 of 16');
+  await expect.poll(lag, patiently).toBeLessThan(20);
   expect(await problemsOf(page)).toEqual([]);
 
   await page.goto(`${site.insecureOrigin}/zh/drills/`);

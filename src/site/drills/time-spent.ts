@@ -1,0 +1,30 @@
+import { signal } from '@preact/signals';
+import { storageName } from '../site-url.ts';
+import { lessonIdOf } from './drill-lesson.ts';
+import { visit } from './visit.ts';
+
+const key = storageName(`seconds:${lessonIdOf(visit.drill.seed)}`);
+
+/** The time that the learner has spent on this drill, over all visits. */
+export const secondsSpent = signal(readSeconds());
+
+/** Counts the seconds in which the page is in view and `isOnCall` holds. */
+export function countTime(isOnCall: () => boolean): void {
+  setInterval(() => {
+    if (document.hidden || !isOnCall()) return;
+    secondsSpent.value += 1;
+    try {
+      localStorage.setItem(key, String(secondsSpent.value));
+    } catch {
+      // Without storage, the time starts again with the page.
+    }
+  }, 1000);
+}
+
+function readSeconds(): number {
+  try {
+    return Math.max(0, Number.parseInt(localStorage.getItem(key) ?? '', 10) || 0);
+  } catch {
+    return 0;
+  }
+}
