@@ -13,7 +13,7 @@ import { expandHistory, loadHistory, rememberLine } from './history-file.ts';
 import { type Key, KeyDecoder } from './key-decoder.ts';
 import { type EditOutcome, LineEditor } from './line-editor.ts';
 import { defaultPrompt, machineColor, renderPrompt } from './prompt.ts';
-import { TerminalMarks, tidyScreen } from './terminal-marks.ts';
+import { changesBetween, TerminalMarks, tidyScreen } from './terminal-marks.ts';
 import { widePunctuationHint } from './wide-punctuation-hint.ts';
 
 /** Runs an interactive shell on the host's terminal until `exit` or Ctrl-D. Returns its status. */
@@ -51,6 +51,8 @@ class InteractiveShell {
   readonly #marks: TerminalMarks;
   #status: number | undefined;
   #endsWarned = false;
+  /** The exported variables at the first prompt. */
+  #exportedAtStart: Readonly<Record<string, string>> = {};
 
   constructor(env: Environment, terminal: Terminal) {
     this.#env = env;
@@ -76,6 +78,7 @@ class InteractiveShell {
   }
 
   async run(): Promise<number> {
+    this.#exportedAtStart = this.#env.variables.exported();
     while (this.#status === undefined) {
       await reportJobs(this.#env);
       const source = await this.#readCommand();
@@ -95,7 +98,9 @@ class InteractiveShell {
     await this.runLine(source);
     const hint = widePunctuationHint(source);
     if (hint !== undefined) await this.#env.writeError(`bash: ${hint}\n`);
-    await this.#terminal.output.write(this.#marks.end(this.#env.lastStatus, this.#env.cwd));
+    const { lastStatus, cwd, variables } = this.#env;
+    const changes = changesBetween(this.#exportedAtStart, variables.exported());
+    await this.#terminal.output.write(this.#marks.end(lastStatus, cwd, changes));
   }
 
   async #endOfInput(): Promise<void> {

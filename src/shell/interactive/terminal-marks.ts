@@ -25,13 +25,31 @@ export class TerminalMarks {
     return mark(`C;${this.#shell};cmdline_url=${encodeURIComponent(shown)}`);
   }
 
-  /** The command has ended and has left the shell in this folder. */
-  end(status: number, folder: string): string {
-    return mark(`D;${status};${this.#shell};cwd_url=${encodeURIComponent(folder)}`);
+  /** The command has ended. The mark has what a later shell needs to continue where this one is. */
+  end(status: number, folder: string, variables: VariableChanges = {}): string {
+    const json = JSON.stringify(variables);
+    const isSent = json !== '{}' && json.length <= variablesLengthMax;
+    const env = isSent ? `;env_url=${encodeURIComponent(json)}` : '';
+    return mark(`D;${status};${this.#shell}${env};cwd_url=${encodeURIComponent(folder)}`);
   }
 }
 
+type Exported = Readonly<Record<string, string>>;
+
+/** By name: the new value of an exported variable, or null if it was unset. */
+type VariableChanges = Readonly<Record<string, string | null>>;
+
+/** Each shell sets these itself. */
+const shellsOwn = ['PWD', 'OLDPWD', 'SHLVL', 'COLUMNS', 'LINES', '_'];
+
+export function changesBetween(before: Exported, after: Exported): VariableChanges {
+  const names = Object.keys({ ...before, ...after });
+  const changed = names.filter((name) => before[name] !== after[name] && !shellsOwn.includes(name));
+  return Object.fromEntries(changed.map((name) => [name, after[name] ?? null]));
+}
+
 const shownMax = 200;
+const variablesLengthMax = 32_000;
 
 function mark(data: string): string {
   return `\u001b]133;${data}\u0007`;
