@@ -16,6 +16,7 @@
     return;
   }
   root.classList.add('has-script');
+  if (history.state && history.state.isLabOpen) root.classList.add('with-lab');
   // A written script runs before the page's other modules. `URL.parse` is the newest polyfilled feature.
   if (!('parse' in URL)) {
     document.write('<script type="module" src="' + script.dataset.polyfills + '"></script>');

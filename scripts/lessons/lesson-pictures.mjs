@@ -25,10 +25,11 @@ export async function takePictures(page, lesson, stepId, colorScheme) {
   try {
     await take('1440');
     await page.setViewportSize(phone);
-    await take('390');
-    await page.locator('[data-action="open-lab"]').click();
     await take('390-lab');
     await page.locator('.lab-bar [data-action="close"]').click();
+    await take('390');
+    await page.setViewportSize(desktop);
+    await page.locator('[data-action="open-lab"]').click();
   } finally {
     await page.setViewportSize(desktop);
   }

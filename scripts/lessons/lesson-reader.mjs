@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parse } from 'yaml';
 import { terminalId } from '../../src/course/panes.ts';
 import { toSolutionCommand } from '../../src/course/solution.ts';
+import { pressInStep } from '../../src/testing/browser/step-buttons.ts';
 import { root } from '../lib.mjs';
 
 /** The time that a reader needs for a command. */
@@ -28,11 +29,26 @@ export async function readStep(page, lessonId, stepId) {
   for (const fold of await step.locator('details:has(lab-command) > summary').all())
     await fold.click();
   for (const [at, command] of commands.entries()) await runCommand(command, lines[at]);
+  await followMarks(step);
   const untilMs = performance.now() + checkAgainMs;
   for (;;) {
     const result = await press(step, 'check');
     if (result.passed || untilMs < performance.now()) return result;
     await pause(readingMs);
+  }
+}
+
+/** Clicks each link to a line of output. Rejects if the lab has no such line. */
+async function followMarks(step) {
+  const page = step.page();
+  for (const mark of await step.locator('[data-output]').all()) {
+    const text = await mark.getAttribute('data-output');
+    await mark.click();
+    await page
+      .locator('.marked-output:visible')
+      .first()
+      .waitFor({ timeout: patienceMs })
+      .catch(() => Promise.reject(new Error(`no line of output has the marked text ${text}`)));
   }
 }
 
@@ -76,7 +92,7 @@ export async function untilPrompt(page, terminal, { isJob = false, timeoutMs = d
 export async function press(step, action, gesture = 'click') {
   const checklist = step.locator('lesson-step');
   const result = checklist.locator('[data-result]');
-  await checklist.locator(`[data-action="${action}"]`)[gesture]();
+  await pressInStep(checklist, action, gesture);
   await result.waitFor({ state: 'attached' });
   await checklist
     .locator('[data-outcome="running"]')

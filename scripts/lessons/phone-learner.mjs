@@ -11,7 +11,7 @@ export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, is
  */
 export async function tapStep(page, stepId) {
   const step = page.locator(`section[id="${stepId}"]`);
-  const closeLab = page.locator('[data-lab-panel].is-open .lab-bar [data-action="close"]');
+  const closeLab = page.locator('.with-lab .lab-bar [data-action="close"]');
   if (await closeLab.isVisible()) await closeLab.tap();
   await step.evaluate((section) => section.scrollIntoView({ behavior: 'instant' }));
   const buttons = step.locator(':is(lab-command, lab-file, lab-page) button:visible');

@@ -70,17 +70,20 @@ function problemsOfStep(stepId) {
   const problems = [...new Set(wanted)]
     .filter((name) => !names.some((each) => each.split(':')[0] === name))
     .map((name) => `${name} is not in view, only ${names.join(', ')}`);
-  for (const pane of panes) {
-    const name = pane.dataset.pane;
-    const rows = pane.querySelector('.xterm-rows')?.childElementCount;
-    if (rows < 7) problems.push(`${name} has ${rows} rows`);
-    const editor = pane.querySelector('.cm-scroller');
-    const lines =
-      editor && editor.clientHeight / Number.parseFloat(getComputedStyle(editor).lineHeight);
-    if (editor && lines < 14) problems.push(`${name} has ${lines.toFixed(1)} lines`);
-    const box = pane.getBoundingClientRect();
-    const cut = [...pane.querySelectorAll('.topology-node')].filter((node) => !isInside(node, box));
-    if (0 < cut.length) problems.push(`${cut.length} nodes of the topology are cut off`);
+  const hasView = names.some((name) => /:|^(files|frames|preview|topology)$/.test(name));
+  const terminals = panes.filter((pane) => pane.matches('.terminal'));
+  const rowOf = (pane) => pane.querySelector('.xterm-rows > *').getBoundingClientRect();
+  const rows = Math.max(...terminals.map((pane) => (pane.clientHeight - 8) / rowOf(pane).height));
+  if (0 < terminals.length && rows < (hasView ? 6 : 12))
+    problems.push(`the largest terminal has ${Math.floor(rows)} rows`);
+  // IBM Plex Mono is 0.6 em wide.
+  for (const pane of terminals.filter((each) => rowOf(each).width < 80 * 0.6 * 13))
+    problems.push(`${pane.dataset.pane} has fewer than 80 columns`);
+  for (const editor of panes.flatMap((pane) => pane.querySelector('.cm-scroller') ?? [])) {
+    const lines = editor.clientHeight / Number.parseFloat(getComputedStyle(editor).lineHeight);
+    if (lines < 12) problems.push(`the editor has ${lines.toFixed(1)} lines`);
   }
+  const checklist = document.querySelector('lesson-step[data-current]');
+  if (48 < checklist.offsetHeight) problems.push('the checklist is taller than 48 px');
   return problems;
 }

@@ -13,6 +13,7 @@ import { courseModules, labTypesModule } from './course-modules.ts';
 import { readCourseOptions } from './course-options.ts';
 import { findLessons } from './find-lessons.ts';
 import { finishSite } from './finish-site.ts';
+import { fitColumn, wrapCode } from './fit-column.ts';
 import { nodeShimsForVite } from './node-shims.ts';
 import { platformSources, routesIn } from './platform-sources.ts';
 import { explainTerms } from './read-glossary.ts';
@@ -51,8 +52,8 @@ export default function brokerlab(options: CourseOptions): AstroIntegration {
           devToolbar: { enabled: false },
           server: { headers: isolationHeaders },
           markdown: {
-            processor: satteri({ hastPlugins: [explainTerms(root)] }),
-            shikiConfig: { theme },
+            processor: satteri({ hastPlugins: [explainTerms(root), fitColumn] }),
+            shikiConfig: { theme, transformers: [wrapCode] },
           },
           // A build must not replace the packages of a running development server.
           vite: {

@@ -8,7 +8,7 @@ function shown(markdown: string, language: 'en' | 'zh'): string {
   const { html } = markdownToHtml(markdown, { fileURL, hastPlugins: [explainTerms('.')] });
   return html
     .replaceAll(/<span role="tooltip"[^>]*>[^<]+<\/span>/g, '')
-    .replaceAll(/<span class="term"><button[^>]*>([^<]+)<\/button><\/span>/g, '[$1]');
+    .replaceAll(/<span class="term"><span role="button"[^>]*>([^<]+)<\/span><\/span>/g, '[$1]');
 }
 
 test('the first use of a term is explained, outside of code and headings', () => {

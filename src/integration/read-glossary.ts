@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { packageRoot } from '../server/package-root.ts';
 import { YamlFile } from '../site/lessons/read-yaml.ts';
 import type { GlossaryEntry } from '../site/reference/reference.ts';
+import { element } from './fit-column.ts';
 
 type Element = Extract<HastNode, { type: 'element' }>;
 type ElementContent = Element['children'][number];
@@ -28,7 +29,7 @@ interface Term {
 }
 
 /** Terms inside these elements are not explained. */
-const skippedTags = new Set(['a', 'button', 'code', 'h1', 'h2', 'h3', 'h4', 'pre', 'th']);
+const skippedTags = new Set(['Mark', 'a', 'button', 'code', 'h1', 'h2', 'h3', 'h4', 'pre', 'th']);
 
 /**
  * Returns a plugin for the Markdown processor. It explains the first use of each term in a lesson.
@@ -75,9 +76,8 @@ function pluginFor(terms: readonly Term[]) {
 function isSkipped(node: Readonly<HastNode>, context: HastVisitorContext): boolean {
   const parent = context.parent(node);
   if (parent === undefined) return false;
-  return (
-    (parent.type === 'element' && skippedTags.has(parent.tagName)) || isSkipped(parent, context)
-  );
+  const name = parent.type === 'element' ? parent.tagName : 'name' in parent && parent.name;
+  return skippedTags.has(name || '') || isSkipped(parent, context);
 }
 
 /**
@@ -115,21 +115,13 @@ function explainText(text: string, terms: readonly Term[], open: Set<Term>): Ele
   return [...parts, { type: 'text', value: text.slice(copiedEnd) }];
 }
 
-/** A button, so that the explanation also works with keyboard and touch. */
+/** Takes the focus, for keyboard and touch. A real button would let the punctuation after it start a line. */
 function explainedWord(word: string, { id, text }: Term): Element {
   const describedBy = `term-${id}`;
   return element('span', { className: ['term'] }, [
-    element('button', { type: 'button', ariaDescribedBy: [describedBy] }, [
+    element('span', { role: 'button', tabIndex: 0, ariaDescribedBy: [describedBy] }, [
       { type: 'text', value: word },
     ]),
     element('span', { role: 'tooltip', id: describedBy }, [{ type: 'text', value: text }]),
   ]);
-}
-
-function element(
-  tagName: string,
-  properties: Element['properties'],
-  children: ElementContent[],
-): Element {
-  return { type: 'element', tagName, properties, children };
 }

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import type { Finding } from '../../course/check.ts';
 import type { Step } from '../../course/lesson.ts';
 import { fill } from '../../ui/translate.ts';
@@ -8,24 +9,70 @@ import type { StepState } from './step-state.ts';
 
 type Words = Strings & StepWords;
 
-interface ChecklistProps {
+export interface ChecklistProps {
   readonly step: Step;
-  readonly next: Step | undefined;
   readonly state: StepState;
   readonly words: Words;
-  readonly onPress: (action: 'stop' | 'catch-up') => void;
+  readonly onPress: (action: 'stop' | 'catch-up' | 'hint') => void;
+}
+
+function metConditions({
+  step,
+  state: { findings, isTicked },
+}: ChecklistProps): readonly boolean[] {
+  return step.checks.map((_, index) => (findings ? findings[index]?.passed === true : isTicked));
+}
+
+export function isComplete(props: ChecklistProps): boolean {
+  return props.state.isTicked && metConditions(props).every(Boolean);
+}
+
+/** Whether the answer to the last button fits into the checklist's line. */
+export function isShortResult({ result }: StepState): boolean {
+  return result?.outcome === 'running' || (result?.outcome === 'passed' && !result.message);
+}
+
+/** The checklist as one line: the progress, and the first condition that is not met. */
+export function Summary(props: ChecklistProps): VNode {
+  const { step, state, words } = props;
+  const met = metConditions(props);
+  const [done, count] = [met.filter(Boolean).length, met.length];
+  const first = met.indexOf(false);
+  const says = step.checks.at(first)?.says ?? '';
+  return (
+    <>
+      <span class="step-cells" aria-hidden="true">
+        {met.map((isMet, at) => (
+          <i key={step.checks[at]?.says} data-cell={isMet ? 'met' : at === first && 'open'} />
+        ))}
+      </span>
+      <b class="step-count">
+        <span class="visually-hidden">{words.conditions} </span>
+        {`${done}/${count}`}
+      </b>
+      {!isShortResult(state) && (
+        <span class="step-first">
+          {first !== -1 && <em>{words.toDo}</em>}
+          <InlineCode text={says} />
+        </span>
+      )}
+    </>
+  );
+}
+
+export function StatusLine(props: ChecklistProps): VNode | null {
+  return isShortResult(props.state) ? <Result {...props} /> : null;
 }
 
 /** The conditions of a step with what was found, the open hint, and the answer to the last button. */
-export function Checklist(props: ChecklistProps) {
+export function Details(props: ChecklistProps): VNode {
   const { step, state, words } = props;
-  const { findings, isTicked, hint, result } = state;
-  const isMet = (index: number) => (findings ? findings[index]?.passed === true : isTicked);
-  const done = step.checks.filter((_, index) => isMet(index)).length;
-  const count = step.checks.length;
+  const { findings, isTicked, hint, result, isUnfolded } = state;
+  const met = metConditions(props);
+  const [done, count] = [met.filter(Boolean).length, met.length];
   return (
-    <>
-      <p class="step-head">
+    <div data-result data-outcome={result?.outcome}>
+      <p class="step-head" hidden={!isUnfolded}>
         <b>
           {findings || isTicked ? fill(words.conditionsDone, { done, count }) : words.conditions}
         </b>
@@ -33,32 +80,39 @@ export function Checklist(props: ChecklistProps) {
           {watchText(props)}
         </span>
       </p>
-      <ol class="conditions">
+      <ol class="conditions" hidden={!isUnfolded}>
         {step.checks.map(({ says }, index) => (
           <Condition
             key={says}
             number={index + 1}
             says={says}
-            isMet={isMet(index)}
+            isMet={met[index] === true}
             finding={findings?.[index]}
             words={words}
           />
         ))}
       </ol>
-      <div class="step-result" role="status" data-result data-outcome={result?.outcome}>
-        <Result {...props} />
-        {hint && (
-          <p class="step-open-hint">
-            <b>
-              {hint.number === 0
-                ? words.showHint
-                : fill(words.hintOf, { number: hint.number, count: step.hints.length })}
-            </b>{' '}
-            <InlineCode text={hint.text} />
-          </p>
-        )}
+      <div class="step-result" role="status">
+        {isUnfolded && !isShortResult(state) && <Result {...props} />}
+        {isUnfolded && hint && <Hint {...props} hint={hint} />}
       </div>
-    </>
+    </div>
+  );
+}
+
+function Hint(props: ChecklistProps & { readonly hint: NonNullable<StepState['hint']> }): VNode {
+  const { step, words, hint, onPress } = props;
+  const [number, count] = [hint.number, step.hints.length];
+  return (
+    <p class="step-open-hint">
+      <b>{number === 0 ? words.showHint : fill(words.hintOf, { number, count })}</b>{' '}
+      <InlineCode text={hint.text} />{' '}
+      {number < count && (
+        <button type="button" class="quiet" onClick={() => onPress('hint')}>
+          {words.nextHint}
+        </button>
+      )}
+    </p>
   );
 }
 
@@ -111,7 +165,7 @@ function Condition({ number, says, isMet, finding, words }: ConditionProps) {
   );
 }
 
-function Result({ state: { result }, next, words, onPress }: ChecklistProps) {
+function Result({ step, state: { result, hint }, words, onPress }: ChecklistProps): VNode | null {
   if (result === undefined) return null;
   const { outcome, verdict, message, offersCatchUp } = result;
   const button = (action: 'stop' | 'catch-up', label: string) => (
@@ -120,13 +174,17 @@ function Result({ state: { result }, next, words, onPress }: ChecklistProps) {
     </button>
   );
   return (
-    <p>
-      {verdict && <strong>{verdict}</strong>} {message && <InlineCode text={message} />}{' '}
+    <p class="step-answer">
+      <span>
+        {verdict && <strong>{verdict}</strong>} {message && <InlineCode text={message} />}
+      </span>{' '}
       {outcome === 'running' && button('stop', words.stop)}
+      {outcome === 'failed' && hint === undefined && 0 < step.hints.length && (
+        <button type="button" class="quiet" onClick={() => onPress('hint')}>
+          {words.hintHere}
+        </button>
+      )}{' '}
       {offersCatchUp && button('catch-up', words.catchUp)}
-      {outcome === 'passed' && next && (
-        <a href={`#${next.id}`}>{fill(words.nextStep, { title: next.title })}</a>
-      )}
     </p>
   );
 }

@@ -3,7 +3,8 @@ import type { Step } from '../../course/lesson.ts';
 import { stepTextsIn } from '../i18n/step-texts.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
-import { Checklist } from './checklist-view.tsx';
+import { Details, isComplete, isShortResult, StatusLine, Summary } from './checklist-view.tsx';
+import { connectFolding, placePopups } from './folding.ts';
 import { StepController, type StepPage } from './step-controller.ts';
 import { StepWatcher } from './step-watcher.ts';
 
@@ -30,9 +31,10 @@ export class Checklists {
     showProgress: StepPage['showProgress'],
   ) {
     this.#page = { lab, lesson, words: { ...text, ...stepTextsIn(lesson.lang) }, showProgress };
-    this.#steps = lesson.lab.steps.map((step, index) =>
-      this.#mount(step, lesson.lab.steps[index + 1]),
-    );
+    this.#steps = lesson.lab.steps.map((step) => this.#mount(step));
+    connectFolding(() => {
+      for (const step of this.#steps) if (step.state.isUnfolded) step.update({ isUnfolded: false });
+    });
     this.#watcher = new StepWatcher({
       isWanted: () =>
         lab.isRunning && !document.hidden && !this.#running && 0 < this.#watched().length,
@@ -50,45 +52,59 @@ export class Checklists {
   press(stepId: string, name: string): void {
     const step = this.#steps.find((each) => each.step.id === stepId);
     const action = actions[name];
-    if (name === 'hint') step?.nextHint();
-    else if (name === 'stop') this.#running?.stop.abort(new Error(this.#page.words.stopped));
+    if (name === 'fold') step?.update({ isUnfolded: !step.state.isUnfolded });
+    else if (name === 'hint') {
+      step?.nextHint();
+      step?.update({ isUnfolded: true });
+    } else if (name === 'stop') this.#running?.stop.abort(new Error(this.#page.words.stopped));
     else if (step !== undefined && action !== undefined) {
       if (name !== 'retry' || confirm(this.#page.words.retryConfirm)) void this.#run(step, action);
     }
   }
 
-  #mount(step: Step, next: Step | undefined): StepController {
-    const place = cardOf(step)?.querySelector('[data-checklist]');
+  #mount(step: Step): StepController {
+    const card = cardOf(step);
+    const [summary, status, details] = ['summary', 'status-line', 'checklist'].map((name) =>
+      card?.querySelector(`[data-${name}]`),
+    );
     const onPress = (action: string) => {
       // The button is about to vanish.
-      cardOf(step)
-        ?.querySelector<HTMLElement>('[data-action="check"]')
-        ?.focus({ preventScroll: true });
+      card?.querySelector<HTMLElement>('[data-action="check"]')?.focus({ preventScroll: true });
       this.press(step.id, action);
     };
     const show = () => {
-      const props = { step, next, onPress, state: controller.state, words: this.#page.words };
-      if (place) render(<Checklist {...props} />, place);
+      if (!card || !summary || !status || !details) return;
+      const props = { step, onPress, state: controller.state, words: this.#page.words };
+      const isUnfolded = props.state.isUnfolded === true;
+      if (isUnfolded && !card.hasAttribute('data-unfolded')) placePopups(card);
+      card.toggleAttribute('data-unfolded', isUnfolded);
+      card.toggleAttribute('data-complete', isComplete(props));
+      summary.setAttribute('aria-expanded', String(isUnfolded));
+      render(<Summary {...props} />, summary);
+      render(<StatusLine {...props} />, status);
+      render(<Details {...props} />, details);
     };
     const controller = new StepController(step, this.#page, show);
-    place?.replaceChildren();
+    summary?.replaceChildren();
     show();
     return controller;
   }
 
   async #run(step: StepController, action: Action): Promise<void> {
-    const fail = (message: string) => step.update({ result: { outcome: 'failed', message } });
+    const fail = (message: string) =>
+      step.update({ result: { outcome: 'failed', message }, isUnfolded: true });
     if (this.#running?.step === step) return;
     if (this.#running !== undefined) return fail(this.#page.words.otherRuns);
     const stop = new AbortController();
     this.#running = { step, stop };
     this.#watcher.interrupt();
-    step.update({ result: { outcome: 'running', message: '…' } });
+    step.update({ result: { outcome: 'running', message: '…' }, isUnfolded: false });
     const stopped = new Promise<never>((_, reject) => {
       stop.signal.addEventListener('abort', () => reject(stop.signal.reason));
     });
     try {
       await Promise.race([action(step, stop.signal), stopped]);
+      step.update({ isUnfolded: !isShortResult(step.state) });
     } catch (error) {
       fail(error instanceof Error ? error.message : String(error));
     } finally {

@@ -159,7 +159,8 @@ export class StepController {
     await this.#page.showProgress();
     const message = isKept ? undefined : words.stepNotKept;
     const passed = { outcome: 'passed', verdict: words.checkPassed, message } as const;
-    this.update({ isTicked: true, watch: undefined, hint: undefined, result: passed });
+    const isUnfolded = !isKept;
+    this.update({ isTicked: true, watch: undefined, hint: undefined, result: passed, isUnfolded });
   }
 
   async #advise(failed: CheckResult, signal: AbortSignal): Promise<void> {

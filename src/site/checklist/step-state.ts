@@ -4,6 +4,8 @@ import type { Finding } from '../../course/check.ts';
 export interface StepState {
   /** The step has passed at some time. */
   readonly isTicked: boolean;
+  /** The learner sees all conditions, not only the line. */
+  readonly isUnfolded?: boolean;
   /** By check. Undefined until the lab has been looked at. */
   readonly findings?: readonly (Finding | undefined)[] | undefined;
   /** Set while the page checks the step by itself. */

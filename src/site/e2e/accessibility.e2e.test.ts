@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 /** axe looks at the pages and at the lab in all its states, in light and dark. */
@@ -27,7 +28,7 @@ const states: readonly (readonly [string, (page: Page) => Promise<unknown>])[] =
   [
     'a passed step, with its terminal tab',
     async (page) => {
-      await page.locator('lesson-step').first().getByRole('button', { name: 'Show me' }).click();
+      await pressInStep(page.locator('lesson-step').first(), 'solve');
       await page.locator('lesson-step[data-passed]').first().waitFor();
     },
   ],
@@ -128,7 +129,7 @@ test.for(['light', 'dark'] as const)('axe finds nothing on a phone in %s', async
   expect(await problemsOf(page), 'the text').toEqual([]);
   const command = page.locator('lab-command').first();
   await command.getByRole('button', { name: 'Run in worker1' }).click();
-  await command.getByText('Done.').waitFor({ timeout: 30_000 });
+  await command.getByText('Done', { exact: true }).waitFor({ timeout: 30_000 });
   expect(await problemsOf(page), 'output in the text').toEqual([]);
   await command.getByRole('button', { name: 'Open lab' }).click();
   expect(await problemsOf(page), 'the open sheet').toEqual([]);

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import { en } from '../i18n/en.ts';
 
 /**
@@ -32,12 +33,12 @@ test('a lab starts while the browser blocks all storage, and says that a passed 
     await route.fulfill({ response, body: `{${blockedStorage}}\n${await response.text()}` });
   });
   await page.goto(`${site.origin}/en/01-performance/01-first-run/`);
-  await page.locator('[data-action="start"]').click();
+  await page.getByRole('button', { name: 'Start lab' }).click();
   await page.evaluate('lab.ready');
   expect(await page.evaluate('lab.screen("worker1")')).toContain('[learner@worker1 ~]$');
   await page.getByText(en.inTabNotKept).waitFor();
   const step = page.locator('lesson-step').first();
-  await step.locator('[data-action="solve"]').click();
+  await pressInStep(step, 'solve');
   await step.getByText(en.stepNotKept).waitFor();
   expect(await problemsOf(page)).toEqual([]);
   await context.close();

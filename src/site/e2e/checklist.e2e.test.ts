@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 /** The checklist of a step, as a learner uses it. */
 let site: SiteUnderTest;
@@ -24,7 +25,7 @@ async function openAt(path: string, id: string, viewport = { width: 1366, height
   await page.evaluate(`document.getElementById('${id}').scrollIntoView({ behavior: 'instant' })`);
   const card = page.locator(`lesson-step[data-step="${id}"]`);
   await card.and(page.locator('[data-current]')).waitFor();
-  const press = (name: string) => card.getByRole('button', { name, exact: true }).click();
+  const press = (action) => pressInStep(card, action);
   return { page, card, press };
 }
 
@@ -35,6 +36,7 @@ async function exec(page: Page, line: string): Promise<string> {
 test('a step ticks itself, line by line, and the class hears only of the pass', async () => {
   const { page, card } = await openAt(firstLesson, 'write');
   await page.evaluate("lab.solve('broker')");
+  await card.getByRole('button', { name: /^Conditions 0\/2 To do/ }).click();
   await card.getByText('The topic does not exist.').waitFor();
   await exec(page, `${topics} --create --topic greetings`);
   await card.getByText('1 of 2 done').waitFor();
@@ -45,15 +47,19 @@ test('a step ticks itself, line by line, and the class hears only of the pass', 
   expect(await page.evaluate('told')).toEqual(['broker true', 'write true']);
 });
 
-test('a phone pins the checklist above its bar, and folds it to a line', async () => {
-  const { page, card, press } = await openAt(firstLesson, 'write', { width: 390, height: 700 });
-  const bar = page.getByRole('region', { name: 'Current step' });
-  await bar.getByText('Step 2 of 7').waitFor();
-  const open = (await card.boundingBox())!;
-  expect(open.y + open.height).toBeLessThanOrEqual((await bar.boundingBox())!.y);
-  expect(open.y).toBeGreaterThan(350);
-  await press('Conditions');
-  expect((await card.boundingBox())!.height).toBeLessThan(50);
+test('on a phone the bars cover at most 15 %, and the text stays readable above the open lab', async () => {
+  const { page, card, press } = await openAt(firstLesson, 'write', { width: 390, height: 650 });
+  const [bar, line] = [await page.locator('.site-bar').boundingBox(), await card.boundingBox()];
+  expect(line.y + line.height).toBe(650);
+  expect(bar.height + line.height).toBeLessThanOrEqual(0.15 * 650);
+  await page.getByRole('button', { name: 'Open lab' }).click();
+  const sheetTop = async () => (await page.locator('.lab').boundingBox()).y;
+  await expect.poll(sheetTop).toBe(260);
+  const heading = await page.locator('#write h2').boundingBox();
+  expect(heading.y).toBeGreaterThanOrEqual(0);
+  expect(heading.y + heading.height).toBeLessThan((await card.boundingBox()).y);
+  await press('hint');
+  await card.getByText('Hint 1 of').waitFor();
   expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 });
 
@@ -64,12 +70,13 @@ test('a perf test pauses the checks, and Check explains a mistake', async () => 
     page,
     'kafka-producer-perf-test.sh --topic photos --num-records 9999 --record-size 9 --throughput 5 --producer-props bootstrap.servers=worker1:9092 > /dev/null 2>&1 &',
   );
+  await card.getByRole('button', { name: /^Conditions/ }).click();
   await card.getByText('Paused during the perf test').waitFor();
   await exec(page, `${topics} --create --if-not-exists --topic photos`);
-  await press('Check');
+  await press('check');
   await card.getByText('exists, but not with 2 partitions').waitFor();
   await card.getByText('Partitions: 1.').waitFor();
-  await press('Hint');
+  await press('hint');
   await card.getByText('Hint 1 of 2').waitFor();
 });
 
@@ -78,7 +85,7 @@ test('Retry takes an attempt back, and keeps the learner’s program', async () 
   await page.evaluate("lab.solve('broker').then(() => lab.solve('write'))");
   await exec(page, "echo 'console.log(42)' > ~/mine.js");
   page.once('dialog', (dialog) => void dialog.accept());
-  await press('Retry this step');
+  await press('retry');
   await card.getByText('The lab is at the start of this step.').waitFor({ timeout: 90_000 });
   const state = `jps | grep -c Kafka; ${topics} --list | grep -c greetings; ls ~; node ~/mine.js`;
   expect(await exec(page, state)).toBe('1\n0\nmine.js\norder.sh\n42\n');
@@ -89,7 +96,7 @@ test('the editor refuses edits while Retry repeats the earlier steps', async () 
   const editor = page.getByRole('textbox', { name: /Orders.ts$/ });
   await editor.pressSequentially('/*mine*/');
   page.once('dialog', (dialog) => void dialog.accept());
-  await press('Retry this step');
+  await press('retry');
   const refusal = page.getByText('The lab is repeating the earlier steps.');
   await expect
     .poll(() => editor.press(';').then(() => refusal.isVisible()), { timeout: 60_000 })
@@ -102,7 +109,7 @@ test('a page that is left during Retry comes back with the learner’s program',
   const { page, card, press } = await openAt('/en/00-start/02-producer/', 'key');
   await exec(page, "echo '// mine' > ~/shop/Orders.ts");
   page.once('dialog', (dialog) => void dialog.accept());
-  await press('Retry this step');
+  await press('retry');
   await card.getByText(/earlier step/).waitFor({ timeout: 90_000 });
   await page.reload();
   expect(await exec(page, 'cat ~/shop/Orders.ts*')).toBe('// mine\n');
@@ -111,7 +118,7 @@ test('a page that is left during Retry comes back with the learner’s program',
 test('Show me works with a broken configuration', async () => {
   const { page, card, press } = await openAt(firstLesson, 'broker');
   await exec(page, 'echo broken > $KAFKA_HOME/config/kraft/server.properties');
-  await press('Show me');
+  await press('solve');
   await card.getByText('Setting up new machines').waitFor({ timeout: 90_000 });
   await card.getByText('Passed', { exact: true }).waitFor({ timeout: 90_000 });
 });
@@ -122,7 +129,7 @@ test('a program is judged by new input, which never reaches the cluster', async 
   const ownState = async () => (await exec(page, state)).replace('__consumer_offsets\n', '');
   const before = await ownState();
   await exec(page, `sed -i "s/'word-counts'/'long-words'/" ~/export/Export.ts`);
-  await press('Check');
+  await press('check');
   await card.getByText(/in long-words, no record has the key “[a-z]{4}”/).waitFor();
   await card.getByText(/in long-words, records with the key “[a-z]{4}”: [4-9]/).waitFor();
   expect(await ownState()).toBe(before);
@@ -130,6 +137,6 @@ test('a program is judged by new input, which never reaches the cluster', async 
   const failing = `.peek(() => { throw new RangeError('no stock'); }).to(`;
   await exec(page, `sed -i "s/\\.to(/${failing}/" ~/export/Export.ts`);
   const line = Number.parseInt(await exec(page, "grep -n 'no stock' ~/export/Export.ts"), 10);
-  await press('Check');
+  await press('check');
   await card.getByText(`The program has failed in line ${line}: RangeError: no stock`).waitFor();
 });

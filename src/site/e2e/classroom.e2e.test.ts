@@ -2,6 +2,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { readXlsx } from 'hucre/xlsx';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import {
   ClassPages,
   click,
@@ -29,8 +30,8 @@ async function doStep(
   outcome: string,
 ): Promise<void> {
   const step = page.locator(`lesson-step[data-step="${id}"]`);
-  await step.locator(`[data-action="${action}"]`).click();
-  await step.locator(`[data-outcome="${outcome}"]`).waitFor();
+  await pressInStep(step, action);
+  await step.locator(`[data-outcome="${outcome}"]`).waitFor({ state: 'attached' });
 }
 
 async function signIn(page: Page, code: unknown): Promise<void> {
@@ -67,7 +68,7 @@ test('a learner far down a lesson gets help, and always sees what is shared', as
   await expectInView(bo.getByText('The instructor can type.'));
   await bo.setViewportSize({ width: 390, height: 700 });
   await bo.evaluate('document.dispatchEvent(new CustomEvent("lab:reveal"))');
-  await bo.locator('.lab.is-open').waitFor();
+  await bo.locator('.with-lab .lab').waitFor();
   await expectInView(bo.getByText('The instructor can type.'));
   await click(bo.locator('.class-badge'), 'Stop');
   await screen.waitFor({ state: 'detached' });

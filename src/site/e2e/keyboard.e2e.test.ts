@@ -63,7 +63,6 @@ test('the lab is used by keyboard alone', { timeout: 120_000 }, async () => {
   const terminal = page.locator('.dv-active-group .terminal').getByRole('textbox');
   const screen = (id: string) => page.evaluate<string>(`lab.screen('${id}')`);
 
-  await press(page.getByRole('link', { name: 'Skip to the lab' }));
   await press(button('Start lab'));
   await untilFocused(terminal);
   await page.keyboard.type('echo typed $((6 * 7))\n');
@@ -72,6 +71,7 @@ test('the lab is used by keyboard alone', { timeout: 120_000 }, async () => {
   await go(page, page.getByRole('link', { name: 'Skip to the text' }));
   await page.keyboard.press('Enter');
   const step = page.locator('lesson-step').first();
+  await press(step.getByRole('button', { name: 'Hint, solution and retry' }));
   await press(step.getByRole('button', { name: 'Show me' }));
   await step.and(page.locator('[data-passed]')).waitFor();
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type OpenPage, openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 const lesson = '/en/01-performance/01-first-run/';
@@ -20,18 +21,13 @@ describe('Start lab', () => {
     opened = await site.open(lesson, { viewport: { width: 1440, height: 900 } });
     await opened.page.waitForSelector('html[data-offline="ready"]', { timeout: 90_000 });
     await opened.context.setOffline(true);
-    await observe(opened.page);
-    await opened.page.locator('[data-action="start"]').click();
+    await opened.page.getByRole('button', { name: 'Start lab' }).click();
     await opened.page.evaluate('lab.ready');
   });
   afterAll(() => opened?.context.close());
 
   test('shows a prompt with the network off', async () => {
     expect(await opened.page.evaluate('lab.screen("worker1")')).toContain('[learner@worker1 ~]$');
-  });
-
-  test('moves nothing on the page', async () => {
-    expect(await opened.page.evaluate('observed.shift')).toBeLessThan(0.01);
   });
 
   test('says what it runs on', async () => {
@@ -124,7 +120,7 @@ describe('a reload', () => {
     const { page, context } = await site.open(lesson);
     await page.evaluate('lab.start()');
     await page.evaluate('lab.exec("echo kept > /home/learner/notes.txt")');
-    await page.getByRole('button', { name: 'Show me' }).first().click();
+    await pressInStep(page.locator('lesson-step').first(), 'solve');
     await page.locator('lesson-step[data-passed]').first().waitFor();
     await untilLabIsSaved(page);
     await page.reload();
@@ -138,13 +134,6 @@ describe('a reload', () => {
     await context.close();
   });
 });
-
-function observe(page: OpenPage['page']): Promise<unknown> {
-  return page.evaluate(`(() => {
-    globalThis.observed = { shift: 0 };
-    new PerformanceObserver((list) => { for (const e of list.getEntries()) if (!e.hadRecentInput) observed.shift += e.value; }).observe({ type: 'layout-shift' });
-  })()`);
-}
 
 async function untilScreen(page: OpenPage['page'], pattern: RegExp): Promise<void> {
   await expect

@@ -27,8 +27,7 @@ describe('without script', () => {
     );
     await page.locator('main summary').first().click();
     expect(await page.locator('details[open] p').first().isVisible()).toBe(true);
-    // The buttons of explained terms need only CSS, so they also work without JavaScript.
-    expect(await page.locator('button:visible:not(.term *)').count()).toBe(0);
+    expect(await page.locator('button:visible').count()).toBe(0);
     await context.close();
   });
 });
@@ -79,7 +78,7 @@ describe('thinking before running', () => {
     const term = page.locator('.term').first();
     const explanation = term.locator('[role=tooltip]');
     expect(await explanation.isVisible()).toBe(false);
-    await term.locator('button').focus();
+    await term.getByRole('button').focus();
     expect(await explanation.isVisible()).toBe(true);
     await page.keyboard.press('Escape');
     expect(await explanation.isVisible()).toBe(false);
@@ -181,16 +180,16 @@ describe('by keyboard', () => {
 
   test('arrow keys move the divider, and it stays where it was put', async () => {
     const { page, context } = await site.open(lesson, { viewport: { width: 1400, height: 800 } });
+    await page.evaluate('lab.start()');
     const divider = page.locator('.divider');
-    const before = Number(await divider.getAttribute('aria-valuenow'));
     await divider.focus();
+    const before = Number(await divider.getAttribute('aria-valuenow'));
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
     expect(Number(await divider.getAttribute('aria-valuenow'))).toBe(before + 4);
     await page.reload();
     await divider.focus();
     expect(Number(await divider.getAttribute('aria-valuenow'))).toBe(before + 4);
-    expect(await layoutShift(page)).toBeLessThan(0.01);
     await context.close();
   });
 

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type OpenPage, openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 /** Run and Show me, as a learner presses them. */
 const lesson = '/en/01-performance/01-first-run/';
@@ -108,7 +109,7 @@ describe('Show me', () => {
   test('does the missing earlier steps first, and says so', async () => {
     const { page, context } = await site.open(lesson, { viewport: { width: 1440, height: 900 } });
     await page.evaluate('lab.start()');
-    await step(page, 'topic').getByRole('button', { name: 'Show me' }).click();
+    await pressInStep(step(page, 'topic'), 'solve');
     await step(page, 'topic').getByText('First the earlier step “Start a broker”').waitFor();
     await step(page, 'topic').getByText('Passed', { exact: true }).waitFor({ timeout: 60_000 });
     await context.close();
@@ -117,10 +118,10 @@ describe('Show me', () => {
   test('can be stopped, and then runs again', async () => {
     const { page, context } = await site.open(lesson, { viewport: { width: 1440, height: 900 } });
     await page.evaluate('lab.start()');
-    await step(page, 'steady').getByRole('button', { name: 'Show me' }).click();
+    await pressInStep(step(page, 'steady'), 'solve');
     await step(page, 'steady').getByRole('button', { name: 'Stop' }).click();
     await step(page, 'steady').getByText('Stopped.').waitFor();
-    await step(page, 'broker').getByRole('button', { name: 'Show me' }).click();
+    await pressInStep(step(page, 'broker'), 'solve');
     await step(page, 'broker').getByText('Passed', { exact: true }).waitFor({ timeout: 60_000 });
     await context.close();
   });
@@ -131,7 +132,7 @@ test('a phone shows short output below its command, has all keys, and goes back 
   const { page, context } = await site.open(lesson, phone);
   const command = page.locator('lab-command').first();
   await command.getByRole('button', { name: 'Run in worker1' }).click();
-  await command.getByText('Done.').waitFor({ timeout: 30_000 });
+  await command.getByText('Done', { exact: true }).waitFor({ timeout: 30_000 });
   expect(await page.locator('.lab').isVisible()).toBe(false);
   await command.getByRole('button', { name: 'Open lab' }).click();
   await page.locator('.lab').waitFor();

@@ -78,5 +78,5 @@ test('a browser that is too old can read, and is told why there is no lab', asyn
   const { page } = await open(site.origin + lesson, 'delete globalThis.MathMLElement');
   await page.getByRole('note').getByText('Edge 109').waitFor();
   expect(await page.getByRole('heading', { level: 1 }).isVisible()).toBe(true);
-  expect(await page.locator('[data-action="start"]').isVisible()).toBe(false);
+  expect(await page.getByRole('button', { name: 'Start lab' }).isVisible()).toBe(false);
 });

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 /** The terminals' tabs, and a lab that starts again. */
 let site: SiteUnderTest;
@@ -28,7 +29,7 @@ test('what prepares a lesson runs in one tab, and the learner sees the first ter
 test('a reset brings back fresh machines, without the work and the progress', async () => {
   const { page, context } = await site.open('/en/00-start/01-first-message/', { viewport });
   const step = page.locator('lesson-step').first();
-  await step.getByRole('button', { name: 'Show me' }).click();
+  await pressInStep(step, 'solve');
   await step.and(page.locator('[data-passed]')).waitFor();
   await exec(page, 'echo mine > ~/mine.txt');
   await page.getByRole('button', { name: 'Options' }).click();

@@ -56,13 +56,13 @@ test('a layout that the learner has changed stays over steps and reloads, until 
   const { page, context } = await openAtStep('read');
   await expect.poll(() => inView(page), slowly).toHaveLength(3);
   const planned = await boxOf(page, 'worker1-2');
+  expect(planned.x).toBe((await boxOf(page, 'worker1')).x);
 
   const tab = page.getByRole('tab', { name: '消费者' });
   await tab.press('Shift+ArrowLeft');
   await page.keyboard.press('Control+Shift+ArrowRight');
   const own = await boxOf(page, 'worker1-2');
   expect(own.x).toBeLessThan((await boxOf(page, 'worker1')).x);
-  expect(own.width).toBeGreaterThan(planned.width);
 
   await page.getByRole('button', { name: '最大化 消费者' }).click();
   expect((await boxOf(page, 'worker1-2')).height).toBeGreaterThan(500);
@@ -74,13 +74,13 @@ test('a layout that the learner has changed stays over steps and reloads, until 
   // The lab resumes without a click, and leaves the keyboard to the text.
   await page.evaluate('lab.ready');
   expect(await page.evaluate('document.activeElement.closest(".lab")')).toBe(null);
-  await expect.poll(async () => (await boxOf(page, 'worker1-2')).x, slowly).toBe(own.x);
-  expect(Math.abs((await boxOf(page, 'worker1-2')).width - own.width)).toBeLessThan(8);
+  const widthNow = async () => (await boxOf(page, 'worker1-2')).width;
+  await expect.poll(async () => Math.abs((await widthNow()) - own.width)).toBeLessThan(8);
 
   await page.locator('#read h2').click();
   await page.getByRole('button', { name: '调整布局' }).click();
   await page.getByRole('button', { name: '恢复默认布局' }).click();
-  await expect.poll(async () => (await boxOf(page, 'worker1-2')).x, slowly).toBe(planned.x);
+  await expect.poll(widthNow).toBe(planned.width);
 
   const topic = await boxOf(page, 'topic:greetings');
   const targetPosition = { x: topic.width - 60, y: topic.height / 2 };

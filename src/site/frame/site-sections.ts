@@ -5,6 +5,7 @@ export const siteSections = [
   ['', 'course'],
   ['playground/', 'playground'],
   ['drills/', 'drills'],
+  ['review/', 'review'],
   ['class/teach/', 'teach'],
   ['glossary/', 'glossary'],
   ['commands/', 'commands'],

@@ -5,9 +5,9 @@ import { watchCurrentStep } from '../islands/current-step.ts';
 const cells = [...document.querySelectorAll<HTMLElement>('[data-step-link]')];
 
 watchCurrentStep((step) => {
-  for (const cell of cells) {
-    if (cell.dataset['stepLink'] === step) cell.setAttribute('aria-current', 'step');
-    else cell.removeAttribute('aria-current');
+  for (const link of document.querySelectorAll('[data-step-link], .step-list a')) {
+    if (link.getAttribute('href') === `#${step}`) link.setAttribute('aria-current', 'step');
+    else link.removeAttribute('aria-current');
   }
 });
 const observer = new MutationObserver(repeatMarks);

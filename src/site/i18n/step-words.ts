@@ -3,6 +3,11 @@ import { reportWords } from '../../course/check-words.ts';
 /** The texts of a step's checklist, beside those in `en.ts`. They are loaded with the checklist. */
 export const stepEn = {
   ...reportWords,
+  goals: 'This step is done when:',
+  goToNext: 'Next step',
+  moreActions: 'Hint, solution and retry',
+  toDo: 'To do: ',
+  nextHint: 'Next hint',
   conditions: 'Conditions',
   conditionsDone: '{done} of {count} done',
   conditionMet: 'met',
@@ -54,6 +59,11 @@ export const stepZh: StepWords = {
   foundRecordCount: '{1} 中，key 为“{2}”的记录有 {3} 条',
   foundNoRecordOf: '{1} 中没有 key 为“{2}”的记录',
   foundRightOutput: '对新的输入，程序输出正确。',
+  goals: '完成本步的条件：',
+  goToNext: '下一步',
+  moreActions: '提示、演示和重做',
+  toDo: '待完成：',
+  nextHint: '下一条提示',
   conditions: '通过条件',
   conditionsDone: '已完成 {done}/{count}',
   conditionMet: '已满足',

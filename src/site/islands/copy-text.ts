@@ -6,6 +6,8 @@ export function copyText(source: string): void {
   }
   const field = document.createElement('textarea');
   field.value = source;
+  // Selecting a field at the end of the page would scroll there.
+  field.style.cssText = 'position: fixed; top: 0; opacity: 0';
   document.body.append(field);
   field.select();
   document.execCommand('copy');

@@ -1,3 +1,5 @@
+import { keepingPlace } from './keep-place.ts';
+
 const [minPercent, maxPercent] = [25, 70];
 const steps: Readonly<Record<string, number>> = { ArrowLeft: -2, ArrowRight: 2 };
 
@@ -10,8 +12,9 @@ export function connectTextDivider(): void {
     divider.setAttribute('aria-valuenow', String(Math.round(percent)));
   const move = (percent: number) => {
     const bounded = Math.round(Math.min(maxPercent, Math.max(minPercent, percent)) * 10) / 10;
-    document.documentElement.style.setProperty('--split', `${bounded}%`);
-    show(bounded);
+    keepingPlace(() => document.documentElement.style.setProperty('--split', `${bounded}%`));
+    // The style sheet keeps 400 px for the text and 80 columns for the lab.
+    show(percentNow());
     try {
       localStorage.setItem('split', String(bounded));
     } catch {
@@ -20,6 +23,7 @@ export function connectTextDivider(): void {
   };
   divider.addEventListener('focus', () => show(percentNow()));
   divider.addEventListener('pointerdown', (event) => {
+    event.preventDefault();
     divider.setPointerCapture(event.pointerId);
     divider.classList.add('is-dragged');
   });

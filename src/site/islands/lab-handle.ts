@@ -3,7 +3,14 @@ import type { Advice } from '../../course/advice.ts';
 import type { CheckOptions, CheckResult, ExecResult } from '../../course/check.ts';
 import { currentStepId } from '../../course/former-steps.ts';
 import type { LinkOptions } from '../../runtime/provider.ts';
-import type { LabPicture, RunningLab, RunOutcome, TerminalCommand } from '../lab/running-lab.ts';
+import type {
+  EditHow,
+  LabPicture,
+  OutputMark,
+  RunningLab,
+  RunOutcome,
+  TerminalCommand,
+} from '../lab/running-lab.ts';
 import { chosenRuntime } from '../lab/runtime-choice.ts';
 import type { CatchUpOptions, RetryOptions, SolveOptions } from '../lab/steps/lab-steps.ts';
 import type { ExecOptions } from '../lab/steps/steps-lab.ts';
@@ -134,8 +141,13 @@ export class LabHandle {
     return (await this.#app()).runInTerminal(command);
   }
 
-  async openFile(machine: string, path: string): Promise<void> {
-    await (await this.#app()).openFile(machine, path);
+  async openFile(machine: string, path: string, how?: EditHow): Promise<void> {
+    await (await this.#app()).openFile(machine, path, how);
+  }
+
+  /** Shows a terminal, and highlights the last lines with a text. The lab says so if there are none. */
+  async showOutput(terminalId: string, mark: OutputMark): Promise<void> {
+    (await this.#app()).showOutput(terminalId, mark);
   }
 
   async showPane(name: string): Promise<void> {

@@ -24,6 +24,16 @@ function isDark(): boolean {
   return matchMedia('(prefers-color-scheme: dark)').matches;
 }
 
+// Paper has no way to unfold anything.
+addEventListener('beforeprint', () => {
+  const folded = document.querySelectorAll('.prose details:not([open], .step-help *)');
+  for (const each of folded) each.toggleAttribute('open', true);
+  const refold = () => {
+    for (const each of folded) each.toggleAttribute('open', false);
+  };
+  addEventListener('afterprint', refold, { once: true });
+});
+
 connectSiteBar();
 // A frame in another site is no visit of the course.
 if (!root.hasAttribute('data-framed')) keepForOffline();

@@ -1,45 +1,96 @@
 import { fill } from '../../ui/translate.ts';
-import type { CommandResult, TerminalCommand } from '../lab/running-lab.ts';
+import type { CommandResult, RunOutcome, TerminalCommand } from '../lab/running-lab.ts';
+import { isSetupLine } from '../lab/terminal/shell-place.ts';
 import type { LabHandle } from './lab-handle.ts';
+import { isLabOpen, isSheet } from './lab-view.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { allBefore, marksOf, terminalOf } from './marks.ts';
 
 interface CommandRun {
   readonly lab: LabHandle;
   readonly context: LessonContext;
   /** The element of the command in the text. */
   readonly command: HTMLElement;
-  readonly source: string;
   readonly takesFocus: boolean;
 }
 
-const isNarrow = matchMedia('(max-width: 63.99rem)');
 /** The most lines of output that a phone shows in the text. */
 const linesMax = 12;
+/** Shorter commands get no Stop button, so that a double click cannot hit it. */
+const stoppableMs = 1200;
+const interrupted = 130;
 
 /** Runs a command of the text. What the learner has to know or decide stands below it. */
 export async function runCommand(run: CommandRun, wish?: 'interrupt' | 'elsewhere'): Promise<void> {
-  const { lab, command, context, source } = run;
+  const { lab, command, context } = run;
   const { machine = '', terminal = '1', ifBusy = 'ask' } = command.dataset;
   const { text } = context;
-  const isInText = isNarrow.matches;
+  const isInText = isSheet.matches && !isLabOpen();
+  const earlier = allBefore(command, 'lab-command').filter(
+    (each) => terminalOf(each) === terminalOf(command),
+  );
   document.dispatchEvent(new CustomEvent('lab:command'));
   say(command, isInText ? fill(text.runningIn, { machine }) : '');
   try {
     const outcome = await lab.runInTerminal({
       machine,
       terminal: Number(terminal),
-      command: source,
+      command: sourceOf(command),
       ifBusy: wish ?? (ifBusy as TerminalCommand['ifBusy']),
-      takesFocus: run.takesFocus && !isInText,
+      takesFocus: run.takesFocus && !isSheet.matches,
+      setup: earlier.map(sourceOf).filter(isSetupLine),
+      marks: marksOf(command),
     });
-    if (outcome.kind === 'busy') offerOthers(run, outcome.running);
-    else if (isInText) {
-      addButton(command, text.openLab, openLab);
-      showOutput(run, await outcome.result);
-    }
+    if (outcome.kind === 'busy') return offerOthers(run, outcome.running);
+    if (isInText) addButton(command, text.openLab, openLab);
+    // Input for a program has no status of its own.
+    const result = await (ifBusy === 'type' ? outcome.result : showProgress(run, outcome));
+    if (isInText) showOutput(run, result);
   } catch (error) {
     say(command, error instanceof Error ? error.message : String(error));
   }
+}
+
+function sourceOf(command: HTMLElement): string {
+  return command.querySelector('code')?.textContent ?? '';
+}
+
+/** Shows in the block whether its command runs, has passed or has failed. */
+async function showProgress(
+  { command, context: { text } }: CommandRun,
+  { result, interrupt }: Extract<RunOutcome, { kind: 'started' }>,
+): Promise<CommandResult> {
+  const place = command.querySelector('[data-run-state]');
+  const show = (state: string, label: string) => {
+    const badge = Object.assign(document.createElement('span'), {
+      className: 'run-badge',
+      title: label,
+    });
+    badge.dataset['state'] = state;
+    badge.append(Object.assign(document.createElement('span'), { textContent: label }));
+    place?.replaceChildren(badge);
+    return badge;
+  };
+  const badge = show('running', text.commandRuns);
+  const stop = Object.assign(document.createElement('button'), {
+    type: 'button',
+    textContent: text.stop,
+    onclick: interrupt,
+  });
+  const timer = setTimeout(() => badge.after(stop), stoppableMs);
+  const ended = await result;
+  clearTimeout(timer);
+  // The block has started its command again.
+  if (!badge.isConnected) return ended;
+  if (stop === document.activeElement) focusRun(command);
+  if (ended.status === 0) show('passed', text.commandDone);
+  else if (ended.status === interrupted) show('stopped', text.commandStopped);
+  else show('failed', fill(text.commandFailed, { status: ended.status }));
+  return ended;
+}
+
+function focusRun(command: HTMLElement): void {
+  command.querySelector<HTMLElement>('[data-action="run"]')?.focus({ preventScroll: true });
 }
 
 function offerOthers(run: CommandRun, running: string): void {
@@ -48,7 +99,7 @@ function offerOthers(run: CommandRun, running: string): void {
   const { machine = '' } = command.dataset;
   say(command, fill(text.terminalBusy, { machine, running }));
   const again = (wish: 'interrupt' | 'elsewhere') => () => {
-    command.querySelector<HTMLElement>('[data-action="run"]')?.focus();
+    focusRun(command);
     void runCommand(run, wish);
   };
   addButton(command, text.runElsewhere, again('elsewhere'));
@@ -56,12 +107,11 @@ function offerOthers(run: CommandRun, running: string): void {
 }
 
 /** Short output stands below the command, because the terminal is out of sight on a phone. */
-function showOutput({ command, context }: CommandRun, { output, status }: CommandResult): void {
+function showOutput({ command, context }: CommandRun, { output }: CommandResult): void {
   const { text } = context;
   const lines = output.split('\n');
   const hidden = Math.max(0, lines.length - linesMax);
-  const ended = status === 0 ? text.commandDone : fill(text.commandFailed, { status });
-  say(command, hidden === 0 ? ended : `${ended} ${fill(text.linesAbove, { count: hidden })}`);
+  say(command, hidden === 0 ? '' : fill(text.linesAbove, { count: hidden }));
   if (output !== '') {
     const shown = document.createElement('pre');
     shown.textContent = lines.slice(-linesMax).join('\n');

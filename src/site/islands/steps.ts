@@ -1,12 +1,10 @@
 import { passedSteps } from '../../course/progress.ts';
 import type { Checklists } from '../checklist/checklists.tsx';
-import { readFlag, storeFlag } from '../lab/stored-flag.ts';
+import { placePopups } from '../checklist/folding.ts';
 import { watchCurrentStep } from './current-step.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
 import { readProgress } from './progress-store.ts';
-
-const foldedFlag = 'checklist-is-folded';
 
 /** Pins the checklist of the current step and marks passed steps. The checklists' code is loaded when it is needed. */
 export function connectSteps(lab: LabHandle, context: LessonContext): void {
@@ -24,29 +22,45 @@ export function connectSteps(lab: LabHandle, context: LessonContext): void {
     return loading;
   };
   for (const card of cards) {
+    connectMenu(card);
     for (const button of card.querySelectorAll('button')) {
       const { action = '' } = button.dataset;
       button.addEventListener('click', async () => {
-        if (action === 'fold') fold(cards, !card.hasAttribute('data-folded'));
-        else (await load()).press(card.dataset['step'] ?? '', action);
+        // The answer appears in the checklist's line, which only a page with a lab has.
+        if (action === 'hint') lab.start().catch(() => undefined);
+        if (action !== 'more') (await load()).press(card.dataset['step'] ?? '', action);
       });
     }
   }
-  fold(cards, readFlag(foldedFlag));
   watchCurrentStep((step) => {
     for (const card of cards) card.toggleAttribute('data-current', card.dataset['step'] === step);
   });
-  document.addEventListener('lab:started', () => void load());
+  document.addEventListener('lab:starting', () => void load());
   document.addEventListener('lab:progress', () => void showProgress(context));
   void showProgress(context);
 }
 
-/** All checklists fold together, so that the text does not move when another one is pinned. */
-function fold(cards: readonly HTMLElement[], isFolded: boolean): void {
-  storeFlag(foldedFlag, isFolded);
-  for (const card of cards) {
-    card.toggleAttribute('data-folded', isFolded);
-    card.querySelector('[data-action="fold"]')?.setAttribute('aria-expanded', String(!isFolded));
+/** The menu of Hint, Show me and Retry. A choice, Escape or a click elsewhere closes it. */
+function connectMenu(card: HTMLElement): void {
+  const toggle = card.querySelector<HTMLElement>('[data-action="more"]');
+  if (toggle === null) return;
+  const isOpen = () => toggle.getAttribute('aria-expanded') === 'true';
+  const close = () => toggle.setAttribute('aria-expanded', 'false');
+  const closeAndReturn = () => {
+    if (isOpen()) toggle.focus({ preventScroll: true });
+    close();
+  };
+  toggle.addEventListener('click', () => {
+    if (!card.hasAttribute('data-unfolded')) placePopups(card);
+    toggle.setAttribute('aria-expanded', String(!isOpen()));
+  });
+  toggle.nextElementSibling?.addEventListener('click', closeAndReturn);
+  card.addEventListener('keydown', ({ key }) => key === 'Escape' && closeAndReturn());
+  for (const type of ['pointerdown', 'focusin']) {
+    document.addEventListener(type, ({ target }) => {
+      const isInside = target instanceof Element && target.closest('.step-more, .step-menu');
+      if (isOpen() && !(isInside && card.contains(target))) close();
+    });
   }
 }
 

@@ -28,13 +28,22 @@ import { LabNotes } from './panes/lab-notes.tsx';
 import { LabPanes } from './panes/lab-panes.ts';
 import { showLabTools } from './panes/lab-tools.tsx';
 import { statusText } from './panes/status.ts';
-import type { LabPicture, RunningLab, RunOutcome, TerminalCommand } from './running-lab.ts';
+import type {
+  EditHow,
+  LabPicture,
+  OutputMark,
+  RunningLab,
+  RunOutcome,
+  TerminalCommand,
+} from './running-lab.ts';
 import { chosenRuntime } from './runtime-choice.ts';
 import { LabSteps } from './steps/lab-steps.ts';
 import type { ExecOptions, ShownCommand, StepsLab } from './steps/steps-lab.ts';
 import { readFlag, storeFlag } from './stored-flag.ts';
 import { measureTerminalFont } from './terminal/terminal-font.ts';
 import type { Terminals } from './terminal/terminals.ts';
+
+const passingNoteMs = 5000;
 
 /** Starts the machines and opens their terminals. Rejects if no provider is available. */
 export async function startLab(context: LessonContext): Promise<RunningLab> {
@@ -225,8 +234,13 @@ class LabApp implements RunningLab, StepsLab {
     return this.#panes.loadedEditor();
   }
 
-  openFile(machine: string, path: string): Promise<void> {
-    return this.#panes.openFile(machine, path);
+  openFile(machine: string, path: string, how?: EditHow): Promise<void> {
+    return this.#panes.openFile(machine, path, how);
+  }
+
+  showOutput(terminalId: string, mark: OutputMark): void {
+    if (this.terminals.showOutput(terminalId, mark)) return;
+    setTimeout(this.#notes.show({ text: this.#context.text.markMissing }), passingNoteMs);
   }
 
   showPane(name: string): Promise<void> {
@@ -260,7 +274,11 @@ class LabApp implements RunningLab, StepsLab {
     this.#notes.show({ text: text.resetDone });
   }
 
-  async renew(prepare: () => Promise<void>): Promise<void> {
+  renew(prepare: () => Promise<void>): Promise<void> {
+    return this.terminals.keepingPlaces(() => this.#renew(prepare));
+  }
+
+  async #renew(prepare: () => Promise<void>): Promise<void> {
     const { id, contentHash } = this.#context.lesson;
     await this.#stop();
     await forgetSlot(this.#slot.id);

@@ -15,7 +15,8 @@ export interface RunningLab {
   /** Starts the machines again with the learner's work, for example with another provider. */
   restart(): Promise<void>;
   runInTerminal(command: TerminalCommand): Promise<RunOutcome>;
-  openFile(machine: string, path: string): Promise<void>;
+  openFile(machine: string, path: string, how?: EditHow): Promise<void>;
+  showOutput(terminalId: string, mark: OutputMark): void;
   /** Returns what the learner sees of the terminals and the editor. */
   picture(): Promise<LabPicture>;
   /** Sends keys to the terminal that the learner sees. */
@@ -59,12 +60,24 @@ export interface TerminalCommand {
   readonly ifBusy: 'ask' | 'interrupt' | 'elsewhere' | 'type';
   /** Whether the keyboard goes to the terminal. */
   readonly takesFocus: boolean;
+  /** Lines such as `cd $KAFKA_HOME` that the command relies on. Those that the shell has missed run first. */
+  readonly setup?: readonly string[];
+  /** The lines to highlight when the command has ended. */
+  readonly marks?: readonly OutputMark[];
+}
+
+/** A line of output that the text refers to. */
+export interface OutputMark {
+  /** A part of the line. */
+  readonly text: string;
+  /** A few words to show beside it. */
+  readonly note?: string | undefined;
 }
 
 export type RunOutcome =
   /** Nothing was typed, because this command runs in the terminal. */
   | { readonly kind: 'busy'; readonly running: string }
-  | { readonly kind: 'started'; readonly result: Promise<CommandResult> };
+  | { readonly kind: 'started'; readonly result: Promise<CommandResult>; interrupt(): void };
 
 export interface CommandResult {
   readonly status: number;

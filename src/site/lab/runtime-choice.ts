@@ -37,7 +37,7 @@ function storedRuntime(): Runtime | undefined {
   }
 }
 
-/** Makes a `RuntimeChoice` component work. */
+/** Makes the page's `RuntimeChoice` component work. */
 export function connectRuntimeChoice(ofLesson: Runtime): void {
   const select = document.querySelector<HTMLSelectElement>('[data-runtime]');
   if (select === null) return;

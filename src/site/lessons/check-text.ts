@@ -16,6 +16,7 @@ const components: Readonly<Record<string, string>> = {
   Figure: 'caption',
   File: 'path machine?',
   JavaProgram: 'name',
+  Mark: 'output? terminal? note? code? to? file? machine?',
   Prediction: 'id',
   RecordPath: '',
   RunChart: 'kind? caption only?',
@@ -75,14 +76,27 @@ function* problemsOf(component: string, attributes: string, lab: LabFile): Gener
   for (const name of declared)
     if (!name.endsWith('?') && !given.has(name)) yield `<${component}> needs ${name}="…"`;
   if (component === 'Drawing') yield* drawingProblems(attributes);
-  yield* ifUnknown('machine', given.get('machine'), lab.machines);
-  const role = given.get('terminal');
-  if (!Number(role)) yield* ifUnknown('terminal', role, Object.keys(lab.terminals));
+  if (component === 'Mark' && !['output', 'code', 'terminal'].some((name) => given.has(name)))
+    yield '<Mark> needs output="…", code="…" or terminal="…"';
+  yield* placeProblems(component, given.get('machine'), given.get('terminal'), lab);
   yield* ifUnknown(
     'id',
     given.get('id'),
     Object.keys(component === 'Step' ? lab.steps : lab.predictions),
   );
+}
+
+function* placeProblems(
+  component: string,
+  machine: string | undefined,
+  terminal: string | undefined,
+  lab: LabFile,
+): Generator<string> {
+  for (const each of component === 'Command' ? (machine?.trim().split(/\s+/) ?? []) : [machine])
+    yield* ifUnknown('machine', each, lab.machines);
+  const roles = Object.keys(lab.terminals);
+  if (component === 'Mark') yield* ifUnknown('terminal', terminal, [...roles, ...lab.machines]);
+  else if (!Number(terminal)) yield* ifUnknown('terminal', terminal, roles);
 }
 
 function drawingProblems(attributes: string): readonly string[] {

@@ -1,21 +1,33 @@
-import { escapeHtml } from './inline-code.ts';
+import { wordsHtml } from './unbroken-words.ts';
 
-/**
- * Returns a command line as HTML, with the program's name in bold. Words with a hyphen, such as
- * `--from-beginning`, stay in one row if it is wide enough.
- */
+/** A word of the shell, which may contain quoted spaces, with the spaces before it. */
+const shellWord = /\s*(?:'[^']*'|"(?:\\.|[^"\\])*"|\S)+/g;
+const operator = /^\s*(\||\|\||&&|.*;)$/;
+
+/** Returns a command as HTML, with the programs' names in colour. It wraps between its options. */
 export function commandHtml(command: string): string {
-  return command.split('\n').map(lineHtml).join('\n');
+  return command
+    .split(/(?<=\n)/)
+    .map((line) => `<span class="line">${lineHtml(line)}</span>`)
+    .join('');
 }
 
-function lineHtml(line: string, index: number): string {
-  const match = /^(\s*)(\S+)(.*)$/s.exec(line);
-  if (match === null || match[1] !== '') return wordsHtml(line);
-  const [, , program = '', rest = ''] = match;
-  if (program.startsWith('-') && index > 0) return wordsHtml(line);
-  return `<b>${wordsHtml(program)}</b>${wordsHtml(rest)}`;
-}
-
-function wordsHtml(text: string): string {
-  return escapeHtml(text).replaceAll(/\S*-\S*/g, '<span class="word">$&</span>');
+function lineHtml(line: string): string {
+  const words = line.match(shellWord) ?? [];
+  const groups: { space: string; html: string }[] = [];
+  for (const [at, spaced] of words.entries()) {
+    const word = spaced.trimStart();
+    const space = spaced.slice(0, -word.length);
+    const before = words[at - 1]?.trimStart();
+    const isProgram = before === undefined ? space === '' : operator.test(before);
+    const html = isProgram && !word.startsWith('-') ? `<b>${wordsHtml(word)}</b>` : wordsHtml(word);
+    const isValue = before?.startsWith('-') && /^([^-]|-\d)/.test(word) && !isProgram;
+    const group = groups.at(-1);
+    if (group !== undefined && (isValue || word === '|')) group.html += space + html;
+    else groups.push({ space, html });
+  }
+  const rest = line.slice(words.join('').length);
+  return (
+    groups.map(({ space, html }) => `${space}<span class="option">${html}</span>`).join('') + rest
+  );
 }

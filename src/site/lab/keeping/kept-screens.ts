@@ -1,9 +1,8 @@
 import { isConfined } from '../../playground/confinement.ts';
+import type { ShellPlace } from '../terminal/shell-place.ts';
 
-export interface KeptScreen {
+export interface KeptScreen extends ShellPlace {
   readonly text: string;
-  /** The shell's working directory, or ''. */
-  readonly folder: string;
   /** The command in the foreground, or ''. */
   readonly running: string;
 }

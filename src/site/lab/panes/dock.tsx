@@ -15,6 +15,7 @@ import { fromGrid, toGrid } from './dock-grid.ts';
 import { type Layout, stacksOf } from './layout.ts';
 import { labelOf, type Pane } from './pane.ts';
 import { PaneActions, PaneTab } from './pane-header.tsx';
+import { gap } from './plan-heights.ts';
 import type { Room } from './plan-layout.ts';
 
 export type Direction = 'left' | 'right' | 'up' | 'down';
@@ -30,8 +31,9 @@ interface DockOptions {
   onViewChanged(): void;
 }
 
-const gap = 6;
 const resizeStep = 40;
+/** A pane can shrink to its header. */
+const minimumHeight = 32;
 const sides = { left: 'left', right: 'right', up: 'top', down: 'bottom' } as const;
 
 /** Draws a layout with dockview, which lets the learner drag, split, resize and maximise panes. */
@@ -71,6 +73,11 @@ export class Dock {
     return { width, height };
   }
 
+  /** The height of a pane's header, with the pane's border. */
+  get header(): number {
+    return matchMedia('(pointer: coarse)').matches ? 42 : minimumHeight;
+  }
+
   get layout(): Layout | undefined {
     return fromGrid(this.#api.toJSON().grid);
   }
@@ -80,6 +87,12 @@ export class Dock {
     const active = this.#api.activePanel?.id;
     if (this.#api.hasMaximizedGroup() && active !== undefined) return [active];
     return stacksOf(this.layout).map(({ front }) => front);
+  }
+
+  /** Returns the pane that an element of a header or a body belongs to. */
+  paneAt(element: Element): string | undefined {
+    const group = this.#api.groups.find((each) => each.element.contains(element));
+    return group?.activePanel?.id;
   }
 
   /** Rearranges the panes. The keyboard's focus stays where it is. */
@@ -104,6 +117,21 @@ export class Dock {
       focused.focus({ preventScroll: true });
     }
     this.#noteChange();
+  }
+
+  /** Gives the rows of the present layout the heights of another. Unlike `load`, this moves no element. */
+  setHeights(layout: Layout): void {
+    if (!('parts' in layout) || layout.direction !== 'column') return;
+    for (const row of layout.parts) {
+      const pane = stacksOf(row).find((each) => !('parts' in row) || row.parts.includes(each));
+      this.#api.getPanel(pane?.front ?? '')?.group.api.setSize({ height: Math.round(row.share) });
+    }
+  }
+
+  /** Makes a pane at least this tall. */
+  growTo(pane: string, height: number): void {
+    const group = this.#api.getPanel(pane)?.group;
+    if (group !== undefined && group.height < height) group.api.setSize({ height: height + gap });
   }
 
   activate(pane: string): void {
@@ -154,6 +182,7 @@ export class Dock {
     if (this.#isLoading) return;
     this.active.value = this.#api.activePanel?.id;
     this.isMaximised.value = this.#api.hasMaximizedGroup();
+    document.documentElement.classList.toggle('has-maximised-pane', this.isMaximised.value);
     this.#options.onViewChanged();
   }
 
@@ -221,7 +250,7 @@ function mount(view: VNode): Mounted {
 /** A frame loads its page again when it is moved in the document, so the preview stays in a layer of its own. */
 function panelOf(id: string, title: string): SerializedDockview['panels'][string] {
   const renderer = id === 'preview' ? 'always' : 'onlyWhenVisible';
-  return { id, title, contentComponent: 'pane', renderer };
+  return { id, title, contentComponent: 'pane', renderer, minimumHeight };
 }
 
 /** An element forgets how far it is scrolled when it leaves the document. */

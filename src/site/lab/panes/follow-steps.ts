@@ -1,5 +1,5 @@
-import { terminalId } from '../../../course/panes.ts';
 import { watchCurrentStep } from '../../islands/current-step.ts';
+import { terminalOf } from '../../islands/marks.ts';
 import type { UsedByText } from './step-panes.ts';
 
 /** A reader who scrolls through several steps does not see the panes of each. */
@@ -29,9 +29,7 @@ export class StepFollower {
   }
 
   get used(): UsedByText {
-    const terminals = this.#all('lab-command').map(({ dataset }) =>
-      terminalId({ machine: dataset['machine'] ?? '', number: Number(dataset['terminal']) }),
-    );
+    const terminals = this.#all('lab-command').map(terminalOf);
     return { terminals, hasFile: this.file !== undefined, hasPage: this.page !== undefined };
   }
 

@@ -2,10 +2,11 @@ import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
 import type { Strings } from '../../i18n/en.ts';
-import { Button } from '../controls.tsx';
+import { Button, Select } from '../controls.tsx';
 import type { RunningLab } from '../running-lab.ts';
 import { chooseRuntime, hasRuntimeChoice, type Runtime } from '../runtime-choice.ts';
 import { readFlag, storeFlag } from '../stored-flag.ts';
+import { chooseFontSize, fontSize, fontSizes } from '../terminal/terminal-font.ts';
 
 interface OptionsProps {
   readonly app: RunningLab;
@@ -29,6 +30,12 @@ export function LabOptions(props: OptionsProps): VNode {
     <div class="options">
       <RuntimeOptions {...props} />
       <fieldset>
+        <Select
+          label={text.terminalFontSize}
+          values={fontSizes.map(String)}
+          value={String(fontSize.value)}
+          onChange={(size) => chooseFontSize(Number(size))}
+        />
         <label>
           <input
             type="checkbox"

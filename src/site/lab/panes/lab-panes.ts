@@ -50,6 +50,7 @@ export class LabPanes {
       onRunLine,
       onCommand,
       onEdit: (machine, path, how) => void this.openFile(machine, path, how),
+      onOpenPage: (url) => void this.openPage(url),
     });
   }
 
@@ -134,6 +135,7 @@ export class LabPanes {
     const loaded = await Promise.all(
       names.map((name) => (isTerminal(name) ? undefined : this.#open(name))),
     );
+    await this.workbench.untilStill();
     // Terminals come last, so that their shells start with the size that they will have.
     const panes = names.map((name, at) => loaded[at] ?? this.#openTerminal(name) ?? name);
     // A step change keeps a maximised pane open.

@@ -19,6 +19,10 @@ export interface Pane {
   /** A pane that is out of sight sends no requests and draws nothing. */
   setSeen?(isSeen: boolean): void;
   focus?(): void;
+  /** A terminal's running or last command. */
+  command?(): { readonly line: string; readonly isRunning: boolean };
+  /** Resizing a terminal would clear its selection. */
+  hasSelection?(): boolean;
   /** Shows the page at an address. Only the preview has this. */
   open?(url: string): void;
   dispose(): void;

@@ -3,11 +3,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readLab, readWords } from '../../lessons/read-lab.ts';
 import { isLayout, isTerminal, kindOf, stacksOf, totalShare } from './layout.ts';
+import { gap, unused, withHeights } from './plan-heights.ts';
 import { fitLayout, planLayout } from './plan-layout.ts';
 import { panesOfStep } from './step-panes.ts';
 
 /** The lab's room in a window of 1366 × 650. */
-const room = { width: 930, height: 572 };
+const room = { width: 834, height: 572 };
+const [header, row] = [32, 17];
 const names = ['worker1', 'worker1-2', 'worker2', 'worker3', 'file:worker1:/a.ts', 'files'];
 const panes = fc.shuffledSubarray([...names, 'cluster', 'topology', 'topic:a', 'preview'], {
   minLength: 1,
@@ -56,16 +58,58 @@ const lessons = readdirSync('lessons', { recursive: true })
   .filter((path) => path.endsWith('lab.yaml'))
   .map((path) => path.slice(0, -'/lab.yaml'.length));
 
-test.for(lessons)('in each step of %s, a terminal has 7 rows and the editor 14', (id) => {
+/** Returns each pane's width, and its height below the header. */
+function arranged(shown, use, { width, height } = room) {
+  const layout = planLayout({ shown, open: shown }, { width, height });
+  const fitted = withHeights(layout, { ...unused, ...use }, { height, header, row });
+  const count = fitted.direction === 'column' ? fitted.parts.length : 1;
+  const margin = (gap * (count - 1)) / count;
+  return sizesOf(fitted, { width, height }).map((size) => {
+    const inner = Math.round(size.height - margin - header);
+    return { ...size, height: inner, rows: Math.floor((inner - 8) / row) };
+  });
+}
+
+const rowsOf = (sizes) =>
+  Object.fromEntries(
+    sizes.filter(({ pane }) => isTerminal(pane)).map(({ pane, rows }) => [pane, rows]),
+  );
+
+test.for(lessons)('each step of %s has room for the terminal in use and the editor', (id) => {
   const { lab } = readWords(`lessons/${id}/en.mdx`, readLab({ root: '.', id }).lab);
-  const [header, terminalRow, editorRow] = [48, 17, 19];
-  for (const step of lab.steps) {
-    const shown = panesOfStep(lab, step.id);
-    for (const { pane, width, height } of sizesOf(planLayout({ shown, open: shown }, room), room)) {
-      const where = `${step.id}: ${pane}`;
-      if (isTerminal(pane)) expect(height, where).toBeGreaterThan(header + 7 * terminalRow);
-      if (kindOf(pane) === 'editor') expect(height, where).toBeGreaterThan(header + 14 * editorRow);
-      expect(width, where).toBeGreaterThan(260);
+  for (const size of [room, { width: 1388, height: 1002 }]) {
+    for (const step of lab.steps) {
+      const shown = panesOfStep(lab, step.id);
+      const rowsMin = shown.every((pane) => isTerminal(pane) || pane === 'cluster') ? 12 : 6;
+      for (const inUse of shown.filter(isTerminal)) {
+        for (const { pane, width, height, rows } of arranged(shown, { recent: [inUse] }, size)) {
+          const where = `${step.id} at ${size.width}, in ${inUse}: ${pane}`;
+          if (isTerminal(pane)) expect(width, where).toBe(size.width);
+          if (pane === inUse) expect(rows, where).toBeGreaterThanOrEqual(rowsMin);
+          if (kindOf(pane) === 'editor') expect(height, where).toBeGreaterThanOrEqual(12 * 18);
+        }
+      }
     }
   }
+});
+
+test('the terminal in use grows, and the others keep their last lines', () => {
+  const shown = ['cluster', 'worker1', 'worker2', 'worker3'];
+  expect(rowsOf(arranged(shown, { recent: ['worker2'] }))).toEqual({
+    worker1: 2,
+    worker2: 16,
+    worker3: 2,
+  });
+});
+
+test('while the learner feeds a producer, the consumer has the room', () => {
+  const [producer, program, consumer] = ['worker1', 'worker1-2', 'worker1-3'];
+  const use = {
+    recent: [producer, program, consumer],
+    running: [program, consumer],
+    producers: [producer],
+    consumers: [consumer],
+  };
+  const sizes = arranged(['editor', producer, consumer, program, 'topology'], use);
+  expect(rowsOf(sizes)).toEqual({ [producer]: 3, [program]: 1, [consumer]: 6 });
 });

@@ -22,74 +22,49 @@ export interface Room {
   readonly height: number;
 }
 
-/** A header and eight rows. */
-const terminalHeight = 188;
-const topologyWidth = 300;
+const topologyWidth = 216;
 const treeWidth = 210;
 const narrowWidth = 600;
 
-/** Arranges panes so that cause and effect are in view together: terminals below, the rest above them. */
-export function planLayout({ shown, open }: Wish, room: Room): Layout | undefined {
-  return withTabs(isNarrow(room.width) ? planNarrow(shown) : planWide(shown, room), open);
+/**
+ * Arranges panes in one column: the cluster, then the editor and the drawings side by side, then each terminal at full
+ * width. `withHeights` shares the height among these rows.
+ */
+export function planLayout({ shown, open }: Wish, { width }: Room): Layout | undefined {
+  const panes = isNarrow(width) ? onPhone(shown) : shown;
+  const views = panes.filter((pane) => !isTerminal(pane) && pane !== 'cluster');
+  // By machine and number, so that terminals keep their order from step to step.
+  const terminals = panes.filter(isTerminal).toSorted();
+  const rows = [
+    panes.includes('cluster') ? stack('cluster') : undefined,
+    sideBySide(views, width),
+    ...terminals.map((pane) => stack(pane)),
+  ];
+  return withTabs(split('column', rows), open);
 }
 
 export function isNarrow(width: number): boolean {
   return width < narrowWidth;
 }
 
-/** A phone has room for two panes. A web page needs all of it. */
-function planNarrow(shown: readonly string[]): Layout | undefined {
-  const panes = shown.slice(0, shown[0] === 'preview' ? 1 : 2);
-  const others = panes.filter((pane) => !isTerminal(pane));
-  const above = others.map((pane) => stack(pane, kindOf(pane) === 'topic' ? 1 : 2));
-  return split('column', [...above, ...panes.filter(isTerminal).map((pane) => stack(pane))]);
-}
-
-function planWide(shown: readonly string[], { width, height }: Room): Layout | undefined {
-  // By machine and number, so that two terminals keep their sides from step to step.
-  const terminals = shown.filter(isTerminal).toSorted();
-  const others = shown.filter((pane) => !isTerminal(pane) && pane !== 'topology');
-  const sideWidth = Math.max(topologyWidth, width / 4);
-  const side = shown.includes('topology') ? stack('topology', sideWidth) : undefined;
-  const mainWidth = side === undefined ? width : width - sideWidth;
-  // Kafka's commands and tables are wide, so terminals take the whole width where they can.
-  if (others.length === 0) return split('row', [grid(terminals, mainWidth), side]);
-  const isDrawing = others.every((pane) => kindOf(pane) === 'topic');
-  const below = Math.max(terminalHeight, height * (isDrawing ? 0.48 : 0.32));
-  const upper = upperPart(others, mainWidth, height - below);
-  const lower = split(
-    'row',
-    terminals.map((pane) => stack(pane)),
-    below,
-  );
-  if (terminals.length < 3) return split('row', [split('column', [upper, lower], mainWidth), side]);
-  return split('column', [
-    split('row', [upper && { ...upper, share: mainWidth }, side], height - below),
-    lower,
-  ]);
+/** A phone has room for two panes, of which one is a terminal. A web page needs all of it. */
+function onPhone([first, ...rest]: readonly string[]): readonly string[] {
+  if (first === undefined) return [];
+  const second = rest.find((pane) => pane !== 'preview' && (isTerminal(first) || isTerminal(pane)));
+  return first === 'preview' || second === undefined ? [first] : [first, second];
 }
 
 /** The first pane is the largest. The file tree stands left of it, and further panes right. */
-function upperPart(panes: readonly string[], width: number, share: number): Layout | undefined {
-  const [first, ...rest] = panes.filter((pane) => pane !== 'files');
+function sideBySide(panes: readonly string[], width: number): Layout | undefined {
+  const [first, ...rest] = panes.filter((pane) => pane !== 'files' && pane !== 'topology');
   const tree = panes.includes('files') ? stack('files', treeWidth) : undefined;
-  const left = tree === undefined ? width : width - treeWidth;
-  const restWidth = rest.length === 0 ? 0 : left * (kindOf(first ?? '') === 'topic' ? 0.55 : 0.42);
+  const sideWidth = Math.max(topologyWidth, width / 5);
+  const side = panes.includes('topology') ? stack('topology', sideWidth) : undefined;
+  const left = width - (tree?.share ?? 0) - (side?.share ?? 0);
+  const restWidth = rest.length === 0 ? 0 : left * (kindOf(first ?? '') === 'topic' ? 0.5 : 0.42);
   const main = first === undefined ? undefined : stack(first, left - restWidth);
   const column = rest.map((pane) => stack(pane));
-  return split('row', [tree, main, split('column', column, restWidth)], share);
-}
-
-function grid(panes: readonly string[], share: number): Layout | undefined {
-  const columns = panes.length <= 3 ? 1 : 2;
-  const rows = Array.from({ length: Math.ceil(panes.length / columns) }, (_, at) =>
-    panes.slice(at * columns, (at + 1) * columns).map((pane) => stack(pane)),
-  );
-  return split(
-    'column',
-    rows.map((row) => split('row', row)),
-    share,
-  );
+  return split('row', [tree, main, split('column', column, restWidth), side]);
 }
 
 /**
@@ -134,7 +109,8 @@ function beside(
     const rest = layout && { ...layout, share: 1 };
     return split('column', isTerminal(pane) ? [rest, stack(pane, 0.5)] : [stack(pane, 2), rest]);
   }
-  const both = split('row', [neighbour, stack(pane, neighbour.share)], neighbour.share);
+  const direction = isTerminal(pane) ? 'column' : 'row';
+  const both = split(direction, [neighbour, stack(pane, neighbour.share)], neighbour.share);
   return mapStacks(layout, (each) => (each === neighbour ? both : each));
 }
 
@@ -153,7 +129,7 @@ function withTabs(start: Layout | undefined, open: readonly string[]): Layout | 
 
 /** Prefers a stack of the same kind, then a wide one, then one with few tabs. */
 function distance({ front, panes }: Stack, pane: string): number {
-  const isSlim = front === 'files' || front === 'topology';
+  const isSlim = ['files', 'topology', 'cluster'].includes(front);
   const differences = [
     kindOf(front) !== kindOf(pane),
     isTerminal(front) !== isTerminal(pane),

@@ -1,12 +1,15 @@
 import { signal } from '@preact/signals';
 import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import { rowHeight } from '../terminal/terminal-font.ts';
 import { Dock } from './dock.tsx';
 import { isTerminal, kindOf, type Layout } from './layout.ts';
 import { readOwnLayout, storeOwnLayout } from './own-layout.ts';
 import type { Pane } from './pane.ts';
+import { PanePointer } from './pane-pointer.ts';
+import { heightOfRows, type Use, withHeights } from './plan-heights.ts';
 import { fitLayout, isNarrow, planLayout } from './plan-layout.ts';
 
-/** More terminals in one row are too narrow to read. */
+/** More terminals would leave too little room for the one in use. */
 const terminalsShownMax = 3;
 const othersShownMax = 3;
 
@@ -23,7 +26,10 @@ export class Workbench {
   #ofStep: readonly string[] = [];
   /** By revealed pane: the panes that made room for it in this step. They return when it is closed. */
   readonly #displaced = new Map<string, readonly string[]>();
+  /** The pane in use comes first. */
+  #recent: readonly string[] = [];
   #isOnScreen = true;
+  readonly #pointer: PanePointer;
 
   constructor(element: HTMLElement, lessonId: string, text: WorkbenchTexts) {
     this.#lessonId = lessonId;
@@ -36,6 +42,14 @@ export class Workbench {
       onRearranged: () => this.#keepLayout(this.dock.layout),
       onViewChanged: () => this.#tellSeen(),
     });
+    this.#pointer = new PanePointer(element, (target) => {
+      const pane = this.pane(this.dock.paneAt(target));
+      if (pane !== undefined && !pane.hasSelection?.()) this.use(pane.id);
+    });
+    // dockview resizes itself in the next frame.
+    const fitSoon = () => requestAnimationFrame(() => setTimeout(() => this.fitHeights()));
+    new ResizeObserver(fitSoon).observe(element);
+    rowHeight.subscribe(fitSoon);
     // On small screens the lab is a sheet. When it is closed, it is below the visible area.
     const observer = new IntersectionObserver(
       (entries) => {
@@ -58,11 +72,19 @@ export class Workbench {
     this.#panes.set(pane.id, pane);
   }
 
+  /** Resolves when moving the panes would disturb no click and no selection. */
+  untilStill(): Promise<void> {
+    return new Promise((resolve) => this.#pointer.whenIdle(resolve));
+  }
+
   /** Shows the panes of a step. The others become tabs behind them. */
   show(panes: readonly string[]): void {
     this.#ofStep = panes;
     this.#shown = panes;
     this.#displaced.clear();
+    // The terminal in use stays large if the step has it. Otherwise the step's first one is.
+    const inUse = this.#recent.slice(0, 1).filter(isTerminal);
+    this.#recent = [...new Set([...inUse, ...panes.filter(isTerminal), ...this.#recent])];
     this.#arrange();
   }
 
@@ -80,10 +102,53 @@ export class Workbench {
       this.#displaced.set(pane, displaced);
     }
     this.dock.activate(pane);
+    this.use(pane);
+  }
+
+  /** Gives a pane the room of the one in use. */
+  use(pane: string): void {
+    if (this.#recent[0] === pane) return;
+    this.#recent = [...new Set([pane, ...this.#recent])];
+    this.fitHeights();
+  }
+
+  /** Shares the height anew, for example because a command has started. */
+  fitHeights(): void {
+    this.#pointer.whenIdle(this.#fitHeights);
+  }
+
+  readonly #fitHeights = (): void => {
+    const { dock } = this;
+    const { layout } = dock;
+    const [inUse = ''] = this.#recent;
+    if (layout === undefined || dock.isMaximised.value) return;
+    if (this.ownLayout.value === undefined) dock.setHeights(this.#withHeights(layout));
+    // The learner's layout stays, unless it hides what they are typing.
+    else if (isTerminal(inUse))
+      dock.growTo(inUse, dock.header + heightOfRows(3, { row: rowHeight.peek() }));
+  };
+
+  #withHeights(layout: Layout): Layout {
+    const { room, header } = this.dock;
+    return withHeights(layout, this.#use, { height: room.height, header, row: rowHeight.peek() });
+  }
+
+  get #use(): Use {
+    const commands = [...this.#panes].map(([id, pane]) => ({ id, ...pane.command?.() }));
+    const running = commands.filter(({ isRunning }) => isRunning);
+    const ids = (among: typeof commands, tool = '') =>
+      among.filter(({ line }) => line?.includes(tool)).map(({ id }) => id);
+    return {
+      recent: this.#recent,
+      running: ids(running),
+      producers: ids(commands, 'kafka-console-producer'),
+      consumers: ids(running, 'kafka-console-consumer'),
+    };
   }
 
   focus(id: string): void {
     this.dock.activate(id);
+    this.use(id);
     const pane = this.pane(id);
     if (pane?.focus === undefined) this.dock.focusTab(id);
     else pane.focus();
@@ -139,7 +204,10 @@ export class Workbench {
     const shown = this.#shown.filter((pane) => this.#panes.has(pane));
     const wish = { open, shown: shown.length === 0 ? open.slice(0, 1) : shown };
     const own = this.ownLayout.value;
-    this.dock.load(own === undefined ? planLayout(wish, this.dock.room) : fitLayout(own, wish));
+    const planned = planLayout(wish, this.dock.room);
+    this.dock.load(
+      own === undefined ? planned && this.#withHeights(planned) : fitLayout(own, wish),
+    );
   }
 
   #tellSeen(): void {

@@ -5,6 +5,9 @@ import type { TerminalView } from './terminal-view.ts';
 const promptDeadlineMs = 10_000;
 /** Between the lines of a command with several lines, the prompt is there for a moment. */
 const settledMs = 200;
+/** The learner has watched the output of a longer command go by, and wants its end. */
+const watchedMs = 15_000;
+const interrupted = 130;
 
 /** The lab's terminals, as far as running a command needs them. */
 interface Terminals {
@@ -16,7 +19,7 @@ interface Terminals {
 /** Types a command line where no program runs. An unfinished line of the learner is given up with Ctrl-C. */
 export async function runInTerminal(
   terminals: Terminals,
-  { machine, terminal, command, ifBusy, takesFocus }: TerminalCommand,
+  { machine, terminal, command, ifBusy, takesFocus, setup = [], marks = [] }: TerminalCommand,
 ): Promise<RunOutcome> {
   let view = terminals.terminal(machine, terminal);
   terminals.select(view.id);
@@ -30,9 +33,21 @@ export async function runInTerminal(
   }
   if (view.shell.state === 'typing') await pressCtrlC(view);
   if (takesFocus) view.focus();
-  const output = view.follow();
-  view.type(`${command}\n`);
-  return { kind: 'started', result: resultOf(view, output) };
+  if (view.shell.state === 'prompt') await catchUp(view, setup);
+  const result = typeAndWait(view, command).then((ended) => {
+    if (0 < marks.length) view.showMarks(marks);
+    return ended;
+  });
+  return { kind: 'started', result, interrupt: () => view.type('\u0003') };
+}
+
+/** Runs the text's earlier setup lines that this shell has missed, for example because *Show me* did their step. */
+async function catchUp(view: TerminalView, setup: readonly string[]): Promise<void> {
+  for (const line of setup) {
+    if (view.shell.place.setup?.includes(line)) continue;
+    view.type(`${line}\n`);
+    await until(view, () => isIdle(view));
+  }
 }
 
 /** Resolves when the terminal's shell has said what it does. */
@@ -55,15 +70,35 @@ async function free(terminals: Terminals, machine: string): Promise<TerminalView
   }
 }
 
-async function resultOf(view: TerminalView, output: () => string): Promise<CommandResult> {
-  const isIdle = () => view.shell.state === 'prompt' || view.shell.state === 'ended';
+async function typeAndWait(view: TerminalView, command: string): Promise<CommandResult> {
+  const startedAtMs = performance.now();
+  let start = view.markRow();
+  let hasRun = false;
+  const markStart = () => {
+    if (view.shell.state !== 'running') return;
+    view.shell.removeEventListener('change', markStart);
+    hasRun = true;
+    start.dispose();
+    start = view.markRow();
+  };
+  view.type(`${command}\n`);
+  view.shell.addEventListener('change', markStart);
+  const hasEnded = () => isIdle(view) || (hasRun && view.shell.state === 'typing');
   do {
-    await until(view, isIdle, Number.POSITIVE_INFINITY);
-    await new Promise((resolve) => setTimeout(resolve, settledMs));
-  } while (!isIdle());
-  // Without the line with the command, and the next prompt.
-  const lines = output().split('\n').slice(1, -1);
-  return { status: view.shell.status, output: lines.join('\n') };
+    await until(view, hasEnded, Number.POSITIVE_INFINITY);
+    if (command.includes('\n')) await new Promise((resolve) => setTimeout(resolve, settledMs));
+  } while (!hasEnded());
+  const { status } = view.shell;
+  view.shell.removeEventListener('change', markStart);
+  const output = view.textFrom(start.line).replace(/(^|\n)\[\S+@.*\]\$.*$/, '');
+  const isWatched = watchedMs < performance.now() - startedAtMs || status === interrupted;
+  if (!isWatched && view.shell.state === 'prompt') view.scrollUpTo(start.line);
+  start.dispose();
+  return { status, output };
+}
+
+function isIdle({ shell }: TerminalView): boolean {
+  return shell.state === 'prompt' || shell.state === 'ended';
 }
 
 function until(

@@ -1,7 +1,11 @@
+import { parseJson } from '../../../base/parse-json.ts';
+import { isSetupLine, type ShellPlace } from './shell-place.ts';
+
 /** `starting`: the shell has not shown its prompt yet. `typing`: the prompt has a line that is not finished. */
 type ShellState = 'starting' | 'prompt' | 'typing' | 'running' | 'ended';
 
 const ctrlC = '\u0003';
+const pasteEnd = '\u001b[201~';
 
 /**
  * Follows the shell of a terminal by the marks that it writes (OSC 133, see `shell/interactive/terminal-marks.ts`). The
@@ -12,8 +16,10 @@ export class ShellWatch extends EventTarget {
   /** The command that runs, or ran last. */
   command = '';
   status = 0;
-  /** The working directory after the last command. Empty before the first one. */
-  folder = '';
+  /** Where the last command has left the shell. The next shell starts there. */
+  place: ShellPlace = { folder: '' };
+  /** The shell reports only the variables that differ from these. */
+  #inherited: ShellPlace['variables'];
   /** The terminal's own shell. Others run inside it, such as over `ssh`. */
   #shell: string | undefined;
   /** The last keys did not end a line. They may have come before the prompt. */
@@ -21,37 +27,50 @@ export class ShellWatch extends EventTarget {
 
   begin(): void {
     this.#shell = undefined;
+    this.#inherited = this.place.variables;
     this.#change('starting');
   }
 
   end(): void {
-    this.folder = '';
+    this.place = { folder: '' };
     this.#change('ended');
   }
 
   /** Handles the data of a mark. */
   read(data: string): boolean {
-    const [kind, ...rest] = data.split(';');
-    const shell = rest.find((part) => part.startsWith('aid='));
+    const [kind, ...fields] = data.split(';');
+    const shell = fields.find((field) => field.startsWith('aid='));
     this.#shell ??= shell;
     if (shell !== this.#shell) return true;
     if (kind === 'A') this.#change(this.#isTypedAhead ? 'typing' : 'prompt');
     else if (kind === 'P') this.#change('typing');
-    else if (kind === 'D') {
-      this.status = Number(rest[0]);
-      this.folder = lastValueOf(rest);
-    } else if (kind === 'C') {
-      this.command = lastValueOf(rest);
+    else if (kind === 'D') this.#readEnd(fields);
+    else if (kind === 'C') {
+      this.command = fieldOf(fields, 'cmdline_url');
       this.#change('running');
     }
     return true;
   }
 
-  /** Keys go to the shell. After Enter, its next mark tells what it does. */
+  /** Keys go to the shell. After Enter, its next mark tells what it does. Pasted lines wait for Enter. */
   onKeys(keys: string): void {
     this.#isTypedAhead = !keys.endsWith('\r') && !keys.endsWith(ctrlC);
     if (this.state !== 'prompt' && this.state !== 'typing') return;
-    this.#change(keys.includes('\r') || keys.endsWith(ctrlC) ? 'starting' : 'typing');
+    const isEntered = keys.includes('\r') && !keys.endsWith(pasteEnd);
+    this.#change(isEntered || keys.endsWith(ctrlC) ? 'starting' : 'typing');
+  }
+
+  #readEnd(fields: readonly string[]): void {
+    this.status = Number(fields[0]);
+    const changes: object = Object(parseJson(fieldOf(fields, 'env_url')));
+    const all = Object.entries({ ...this.#inherited, ...changes });
+    const setup = new Set(this.place.setup);
+    if (this.status === 0 && isSetupLine(this.command)) setup.add(this.command);
+    this.place = {
+      folder: fieldOf(fields, 'cwd_url'),
+      variables: Object.fromEntries(all.filter(([, value]) => typeof value === 'string')),
+      setup: [...setup],
+    };
   }
 
   #change(state: ShellState): void {
@@ -60,6 +79,6 @@ export class ShellWatch extends EventTarget {
   }
 }
 
-function lastValueOf(parts: readonly string[]): string {
-  return decodeURIComponent(parts.at(-1)?.split('=')[1] ?? '');
+function fieldOf(fields: readonly string[], name: string): string {
+  return new URLSearchParams(fields.join('&')).get(name) ?? '';
 }

@@ -1,15 +1,40 @@
+import { signal } from '@preact/signals';
 import { type ITerminalOptions, Terminal } from '@xterm/xterm';
 
-const fontSize = 13;
+export const fontSizes: readonly number[] = [11, 12, 13, 14, 16, 18, 20];
+const defaultSize = 13;
+const storageKey = 'terminal-font-size';
+
+export const fontSize = signal(storedSize());
+/** In CSS pixels, as the terminals have measured it. */
+export const rowHeight = signal(17);
+
+export function chooseFontSize(size: number): void {
+  fontSize.value = size;
+  try {
+    localStorage.setItem(storageKey, String(size));
+  } catch {
+    // Without storage, the size holds for this page.
+  }
+}
+
+function storedSize(): number {
+  try {
+    const size = Number(localStorage.getItem(storageKey));
+    return fontSizes.includes(size) ? size : defaultSize;
+  } catch {
+    return defaultSize;
+  }
+}
 
 export function terminalFont(): ITerminalOptions {
   const fontFamily = getComputedStyle(document.documentElement).getPropertyValue('--mono-face');
-  return { fontFamily, fontSize, lineHeight: 1.05 };
+  return { fontFamily, fontSize: fontSize.peek(), lineHeight: 1 };
 }
 
 /** xterm measures its characters once, so the font must be there before. */
 export async function loadTerminalFont(): Promise<void> {
-  await document.fonts.load(`${fontSize}px "IBM Plex Mono"`).catch(() => undefined);
+  await document.fonts.load(`${fontSize.peek()}px "IBM Plex Mono"`).catch(() => undefined);
 }
 
 /** Opens a hidden terminal for a moment. The browser is slow when it measures a font for the first time. */

@@ -1,15 +1,20 @@
-import { FitAddon } from '@xterm/addon-fit';
-import { Terminal } from '@xterm/xterm';
+import { signal } from '@preact/signals';
+import { type IMarker, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { Sandbox, SandboxProcess } from '../../../runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { Strings } from '../../i18n/en.ts';
 import type { KeptScreen } from '../keeping/kept-screens.ts';
-import type { EditHow } from '../running-lab.ts';
-import { linkFiles } from './file-links.ts';
+import type { EditHow, OutputMark } from '../running-lab.ts';
+import { OutputMarks } from './output-marks.ts';
+import { printedLines } from './printed-lines.ts';
 import { ShellWatch } from './shell-watch.ts';
-import { terminalFont } from './terminal-font.ts';
+import { fontSize, terminalFont } from './terminal-font.ts';
+import { connectKeys } from './terminal-keys.ts';
+import { type LinkTargets, linkOutput } from './terminal-links.ts';
 import type { TerminalPicture } from './terminal-picture.ts';
+import { type SearchResult, selectMatch } from './terminal-search.ts';
+import { TerminalSize } from './terminal-size.ts';
 import { terminalTheme } from './terminal-theme.ts';
 
 export interface TerminalViewOptions {
@@ -19,6 +24,9 @@ export interface TerminalViewOptions {
   /** Called for each complete line from a perf tool, with the command line that printed it. */
   readonly onLine: (line: string, command: string) => void;
   readonly onEdit: (path: string, how: EditHow) => void;
+  readonly actionOf: LinkTargets['actionOf'];
+  /** Called when the learner types or searches. */
+  readonly onUse: () => void;
   readonly isScreenReader: boolean;
 }
 
@@ -39,9 +47,16 @@ export class TerminalView {
   readonly id: string;
   readonly element = document.createElement('div');
   readonly shell = new ShellWatch();
+  /** The command in the foreground, or ''. */
+  readonly running = signal('');
+  /** How far the terminal is scrolled up. */
+  readonly rowsBelow = signal(0);
+  readonly isSearching = signal(false);
   readonly #options: TerminalViewOptions;
   readonly #terminal: Terminal;
-  readonly #fit = new FitAddon();
+  readonly #size: TerminalSize;
+  readonly #marks: OutputMarks;
+  readonly #stopFont: () => void;
   readonly #observer: ResizeObserver;
   /** Resolves when the terminal shows its first text. For a shell, this is the prompt. */
   readonly firstOutput: Promise<void>;
@@ -49,7 +64,6 @@ export class TerminalView {
   #hasOutput = false;
   #process: SandboxProcess | undefined;
   #shown = '';
-  #isEscaped = false;
 
   constructor(options: TerminalViewOptions) {
     this.#options = options;
@@ -67,13 +81,29 @@ export class TerminalView {
       allowProposedApi: true,
       theme: terminalTheme('is-dark'),
     });
-    this.#terminal.loadAddon(this.#fit);
+    this.#size = new TerminalSize(this.#terminal);
+    this.#marks = new OutputMarks(this.#terminal);
     this.#terminal.parser.registerOscHandler(777, (data) => this.#onOsc(data));
     this.#terminal.parser.registerOscHandler(133, (data) => this.shell.read(data));
-    this.#terminal.attachCustomKeyEventHandler((event) => this.#isForTerminal(event));
+    connectKeys(this.#terminal, () => this.openSearch());
+    this.#terminal.attachCustomWheelEventHandler(() => !this.#size.isClipped);
+    this.#terminal.onKey(options.onUse);
+    this.element.addEventListener('paste', options.onUse, true);
     this.#terminal.onData((data) => this.#onKeys(this.filterKeys(data)));
     this.#terminal.onResize(({ cols, rows }) => this.#process?.resize({ columns: cols, rows }));
-    linkFiles(this.#terminal, (path, line) => options.onEdit(path, { line }));
+    this.#terminal.onRender(() => {
+      const { baseY, viewportY } = this.#terminal.buffer.active;
+      this.rowsBelow.value = baseY - viewportY;
+    });
+    const { onEdit, actionOf } = options;
+    linkOutput(this.#terminal, { openFile: (path, line) => onEdit(path, { line }), actionOf });
+    this.shell.addEventListener('change', () => {
+      this.running.value = this.shell.state === 'running' ? this.shell.command : '';
+    });
+    this.#stopFont = fontSize.subscribe((size) => {
+      this.#terminal.options.fontSize = size;
+      this.fit();
+    });
     this.#observer = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
     this.#observer.observe(this.element);
   }
@@ -86,11 +116,19 @@ export class TerminalView {
       this.#terminal.textarea?.setAttribute('aria-label', this.#options.label);
       this.#terminal.textarea?.setAttribute('aria-description', this.#options.text.terminalLeave);
     }
-    this.#fit.fit();
+    this.#size.fit();
+  }
+
+  get hasSelection(): boolean {
+    return this.#terminal.hasSelection();
   }
 
   /** Runs a shell on a machine until it ends. Returns its exit code. */
   async runShell(sandbox: Sandbox, machine: string): Promise<number> {
+    const { place } = this.shell;
+    // New machines may lack the directory.
+    if (place.folder !== '' && !(await isDirectory(sandbox, machine, place.folder)))
+      this.shell.place = { ...place, folder: '', setup: [] };
     this.shell.begin();
     const code = await this.run(sandbox, { machine, command: ['bash', '-l'] });
     this.shell.end();
@@ -100,9 +138,10 @@ export class TerminalView {
   /** Runs a process in this terminal until it ends. Returns its exit code. */
   async run(sandbox: Sandbox, { machine, command, shown = '' }: TerminalProcess): Promise<number> {
     this.#shown = shown;
+    this.fit();
     const { cols: columns, rows } = this.#terminal;
-    const { folder } = this.shell;
-    const place = folder === '' ? {} : { cwd: folder };
+    const { folder, variables: env = {} } = this.shell.place;
+    const place = folder === '' ? { env } : { env, cwd: folder };
     const process = await sandbox.spawn(machine, command, {
       terminal: { columns, rows },
       ...place,
@@ -131,6 +170,7 @@ export class TerminalView {
   }
 
   type(text: string): void {
+    this.scrollToBottom();
     this.#onKeys(text.replaceAll('\n', '\r'));
   }
 
@@ -139,21 +179,20 @@ export class TerminalView {
   }
 
   screen(): string {
-    return this.#textFrom(0);
+    return this.textFrom(0);
   }
 
   /** Returns what the terminal needs to continue on another page. */
   toKept(): KeptScreen {
-    const { folder, state, command } = this.shell;
-    return { text: this.screen(), folder, running: state === 'running' ? command : '' };
+    return { ...this.shell.place, text: this.screen(), running: this.running.peek() };
   }
 
   /** Shows the screen of an earlier page and names the program that ended with it. Call it before `runShell`. */
-  continueFrom({ text, folder, running }: KeptScreen): void {
+  continueFrom({ text, running, ...place }: KeptScreen): void {
     const { endedWithPage, programEndedWithPage } = this.#options.text;
     const note = running === '' ? endedWithPage : fill(programEndedWithPage, { running });
     this.print(`${text}\n\u001b[3m${note}\u001b[0m\n`.replaceAll('\n', '\r\n'));
-    this.shell.folder = folder;
+    this.shell.place = place;
   }
 
   nameLostJobs(lines: readonly string[]): void {
@@ -169,15 +208,48 @@ export class TerminalView {
     return pictureOf(this.#terminal);
   }
 
-  /** Returns a function that returns all text from the cursor's present row on. */
-  follow(): () => string {
-    const marker = this.#terminal.registerMarker(0);
-    return () => this.#textFrom(Math.max(0, marker.line));
+  /** Marks the cursor's row. The marker follows the row as the terminal scrolls. */
+  markRow(): IMarker {
+    return this.#terminal.registerMarker(0);
   }
 
-  #textFrom(row: number): string {
-    const lines = this.#logicalLines(row, this.#terminal.buffer.active.length);
-    return lines.join('\n').trimEnd();
+  textFrom(row: number): string {
+    const lines = printedLines(this.#terminal, Math.max(0, row));
+    return lines
+      .map(({ text }) => text)
+      .join('\n')
+      .trimEnd();
+  }
+
+  /** Scrolls up to the row above this one, if this one has scrolled away. */
+  scrollUpTo(row: number): void {
+    if (!this.#size.isClipped && row < this.#terminal.buffer.active.viewportY)
+      this.#terminal.scrollToLine(Math.max(0, row - 1));
+  }
+
+  scrollToBottom(): void {
+    this.#terminal.scrollToBottom();
+  }
+
+  /** Highlights lines of the output. Returns whether there are any. */
+  showMarks(marks: readonly OutputMark[]): boolean {
+    this.fit();
+    return this.#marks.show(marks);
+  }
+
+  openSearch(): void {
+    this.#options.onUse();
+    this.isSearching.value = true;
+  }
+
+  find(query: string, back: number): SearchResult {
+    return selectMatch(this.#terminal, query, back);
+  }
+
+  closeSearch(): void {
+    this.isSearching.value = false;
+    this.#terminal.clearSelection();
+    this.focus();
   }
 
   focus(): void {
@@ -192,6 +264,7 @@ export class TerminalView {
   dispose(): void {
     this.kill();
     this.#observer.disconnect();
+    this.#stopFont();
     this.#terminal.dispose();
     this.element.remove();
   }
@@ -201,17 +274,6 @@ export class TerminalView {
 
   /** Called when Enter is pressed and nothing runs. */
   onRestart: () => void = () => undefined;
-
-  /**
-   * True if the terminal handles the key. Tab completes words in the shell, but after Escape it
-   * moves the focus out of the terminal (WCAG 2.1.2, No Keyboard Trap).
-   */
-  #isForTerminal(event: KeyboardEvent): boolean {
-    if (event.type !== 'keydown') return true;
-    const isLeaving = event.key === 'Tab' && this.#isEscaped;
-    if (event.key !== 'Shift') this.#isEscaped = event.key === 'Escape';
-    return !isLeaving;
-  }
 
   #onKeys(data: string): void {
     this.shell.onKeys(data);
@@ -280,23 +342,13 @@ export class TerminalView {
   /** Returns the last perf command on the screen. The newest output belongs to it. */
   #command(): string {
     if (this.#shown !== '') return this.#shown;
-    const buffer = this.#terminal.buffer.active;
-    const lines = this.#logicalLines(Math.max(0, buffer.length - 400), buffer.length);
-    const line = lines.findLast((text) => /kafka-(producer|consumer)-perf-test/.test(text));
-    return line?.replace(/^.*?[$#>] /, '').trim() ?? '';
+    const { length } = this.#terminal.buffer.active;
+    const lines = printedLines(this.#terminal, Math.max(0, length - 400));
+    const line = lines.findLast(({ text }) => /kafka-(producer|consumer)-perf-test/.test(text));
+    return line?.text.replace(/^.*?[$#>] /, '').trim() ?? '';
   }
+}
 
-  /** Returns the lines as they were printed. Rows that xterm has wrapped are joined. */
-  #logicalLines(from: number, to: number): string[] {
-    const buffer = this.#terminal.buffer.active;
-    const lines: string[] = [];
-    for (let row = from; row < to; row += 1) {
-      const line = buffer.getLine(row);
-      const isWrappedOn = buffer.getLine(row + 1)?.isWrapped === true;
-      const text = line?.translateToString(!isWrappedOn) ?? '';
-      if (line?.isWrapped === true && lines.length > 0) lines.push((lines.pop() ?? '') + text);
-      else lines.push(text);
-    }
-    return lines.map((line) => line.trimEnd());
-  }
+function isDirectory({ files }: Sandbox, machine: string, path: string): Promise<boolean> {
+  return files.list(machine, path).then(Boolean, () => false);
 }

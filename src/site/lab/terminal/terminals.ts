@@ -1,16 +1,27 @@
 import { effect } from '@preact/signals';
 import { findTerminal, terminalId } from '../../../course/panes.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
-import { fill } from '../../../ui/translate.ts';
+import { fill, textsIn } from '../../../ui/translate.ts';
+import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
+import { isConfined } from '../../playground/confinement.ts';
 import { afterActiveTime } from '../active-time.ts';
 import type { KeptScreens } from '../keeping/kept-screens.ts';
 import { terminalTitle } from '../panes/step-panes.ts';
 import type { Workbench } from '../panes/workbench.ts';
-import type { EditHow, LabTerminals, RunOutcome, TerminalCommand } from '../running-lab.ts';
+import type {
+  EditHow,
+  LabTerminals,
+  OutputMark,
+  RunOutcome,
+  TerminalCommand,
+} from '../running-lab.ts';
 import type { ShownCommand } from '../steps/steps-lab.ts';
 import { readFlag } from '../stored-flag.ts';
+import { targetOf } from './link-target.ts';
+import type { ShellPlace } from './shell-place.ts';
 import { loadTerminalFont } from './terminal-font.ts';
+import { terminalTools } from './terminal-tools.tsx';
 import { TerminalView } from './terminal-view.ts';
 
 interface TerminalsOptions {
@@ -20,6 +31,7 @@ interface TerminalsOptions {
   /** Called when a shell begins to run a command. */
   readonly onCommand: (command: string) => void;
   readonly onEdit: (machine: string, path: string, how: EditHow) => void;
+  readonly onOpenPage: (url: string) => void;
 }
 
 interface NewTerminal {
@@ -41,6 +53,10 @@ export class Terminals implements LabTerminals {
   #lastUsed = '';
   /** Screens to show above the first prompts. */
   #kept: KeptScreens = {};
+  /** Where the shells of the last machines were, by terminal. */
+  #places = new Map<string, ShellPlace>();
+  /** Shells wait for this. */
+  #prepared: Promise<unknown> | undefined;
 
   constructor(options: TerminalsOptions) {
     this.#options = options;
@@ -60,14 +76,14 @@ export class Terminals implements LabTerminals {
     this.#sandbox = sandbox;
     await loadTerminalFont();
     this.#kept = kept;
-    for (const id of [...lab.machines, ...Object.keys(kept), ...shown]) {
+    for (const id of [...lab.machines, ...Object.keys(kept), ...this.#places.keys(), ...shown]) {
       const place = findTerminal(id, lab);
       if (place !== undefined) this.terminal(place.machine, place.number);
     }
     this.#kept = {};
+    this.#places.clear();
     workbench.show(shown);
-    const deadline = new Promise((resolve) => setTimeout(resolve, promptDeadlineMs));
-    await Promise.race([this.#views.get(lab.machines[0] ?? '')?.firstOutput, deadline]);
+    if (this.#prepared === undefined) await this.#firstPrompt();
     if (this.#isReady) return;
     this.#isReady = true;
     // The lab can be used without these, so they do not delay its start.
@@ -77,9 +93,29 @@ export class Terminals implements LabTerminals {
     document.addEventListener('lab:started', () => setTimeout(load), { once: true });
   }
 
+  async #firstPrompt(): Promise<void> {
+    const first = this.#views.get(this.#options.context.lesson.lab.machines[0] ?? '');
+    const deadline = new Promise((resolve) => setTimeout(resolve, promptDeadlineMs));
+    await Promise.race([first?.firstOutput, deadline]);
+  }
+
   /** Returns the state of every terminal, by id. */
   screens(): KeptScreens {
     return Object.fromEntries([...this.#views].map(([id, view]) => [id, view.toKept()]));
+  }
+
+  /**
+   * Lets `renew` replace the machines. The new shells start after it, with the directories and variables of the old
+   * ones, because `renew` may have to create those directories first.
+   */
+  async keepingPlaces(renew: () => Promise<void>): Promise<void> {
+    this.#places = new Map([...this.#views].map(([id, { shell }]) => [id, shell.place]));
+    const renewed = renew();
+    this.#prepared = renewed.catch(() => undefined);
+    await renewed.finally(() => {
+      this.#prepared = undefined;
+    });
+    await this.#firstPrompt();
   }
 
   /** Starts no more shells. The workbench closes the panes. */
@@ -90,6 +126,7 @@ export class Terminals implements LabTerminals {
   /** Types a command line into a terminal. The code for it is loaded with the first click on Run. */
   async run(command: TerminalCommand): Promise<RunOutcome> {
     const { runInTerminal } = await import('./run-in-terminal.ts');
+    await this.#prepared;
     return runInTerminal(this, command);
   }
 
@@ -140,6 +177,13 @@ export class Terminals implements LabTerminals {
     this.#options.workbench.reveal(id);
   }
 
+  showOutput(id: string, mark: OutputMark): boolean {
+    const view = this.#views.get(id);
+    if (view === undefined) return false;
+    this.select(id);
+    return view.showMarks([mark]);
+  }
+
   setScreenReader(isOn: boolean): void {
     this.#isScreenReader = isOn;
     for (const view of this.#views.values()) view.setScreenReader(isOn);
@@ -159,9 +203,12 @@ export class Terminals implements LabTerminals {
     const view = this.#add(terminal);
     const kept = this.#kept[id];
     if (kept !== undefined) view.continueFrom(kept);
+    view.shell.place = this.#places.get(id) ?? view.shell.place;
     if (id === machine) view.nameLostJobs(this.#sandbox?.restored?.lostJobs[machine] ?? []);
     view.shell.addEventListener('change', () => {
-      if (view.shell.state === 'running') this.#options.onCommand(view.shell.command);
+      if (view.shell.state !== 'running') return;
+      this.#options.workbench.fitHeights();
+      this.#options.onCommand(view.shell.command);
     });
     view.onRestart = () => void this.#runShell(view, machine);
     // The pane gets its size first, so that the shell draws its prompt once.
@@ -172,7 +219,8 @@ export class Terminals implements LabTerminals {
 
   async #runShell(view: TerminalView, machine: string): Promise<void> {
     const sandbox = this.#sandbox;
-    if (sandbox === undefined) return;
+    await this.#prepared;
+    if (sandbox === undefined || this.#sandbox !== sandbox) return;
     const code = await view.runShell(sandbox, machine);
     if (this.#sandbox !== sandbox || this.#views.get(view.id) !== view) return;
     view.print(`\r\n${fill(this.#options.context.text.terminalEnded, { code })}\r\n`);
@@ -187,6 +235,8 @@ export class Terminals implements LabTerminals {
       text,
       onLine: onRunLine,
       onEdit: (path, how) => onEdit(machine ?? lesson.lab.machines[0] ?? '', path, how),
+      actionOf: (url) => this.#actionOf(url, machine),
+      onUse: () => workbench.use(id),
       isScreenReader: this.#isScreenReader,
     });
     this.#views.set(id, view);
@@ -195,7 +245,10 @@ export class Terminals implements LabTerminals {
       title,
       machine,
       element: view.element,
+      actions: terminalTools(view, textsIn(workbenchTexts, lesson.lang)),
       isPermanent: id === machine,
+      command: () => ({ line: view.shell.command, isRunning: view.shell.state === 'running' }),
+      hasSelection: () => view.hasSelection,
       setSeen: (isSeen) => isSeen && view.fit(),
       focus: () => view.focus(),
       dispose: () => {
@@ -205,6 +258,14 @@ export class Terminals implements LabTerminals {
     });
     if (this.#isReady) void view.loadWidths();
     return view;
+  }
+
+  #actionOf(url: string, machine: string | undefined): (() => void) | undefined {
+    const { machines } = this.#options.context.lesson.lab;
+    const scope = { machines, machine: machine ?? machines[0] ?? '', isShared: isConfined() };
+    const target = targetOf(url, scope);
+    if (target?.opensIn === 'preview') return () => this.#options.onOpenPage(target.url);
+    return target && (() => void open(target.url, '_blank', 'noopener,noreferrer'));
   }
 
   /** Finds a terminal by id or role. */

@@ -1,0 +1,144 @@
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
+import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
+
+/** The terminals with mouse and keyboard, at 1366 × 650 on plain http. */
+let site: SiteUnderTest;
+
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+const perfLesson = '/en/01-performance/01-first-run/';
+
+async function start(path) {
+  const viewport = { width: 1366, height: 650 };
+  const { page, context } = await site.open(site.insecureOrigin + path, { viewport });
+  onTestFinished(() => context.close());
+  await page.evaluate('lab.start()');
+  const screen = (id = 'worker1') => page.evaluate(`lab.screen('${id}')`);
+  const pane = (id = 'worker1') => page.locator(`[data-pane="${id}"]`);
+  const enter = async (line, pattern, id = 'worker1') => {
+    await page.evaluate(`lab.type('${id}', ${JSON.stringify(`${line}\n`)})`);
+    await expect.poll(() => screen(id)).toMatch(pattern);
+  };
+  return { page, screen, pane, enter };
+}
+
+const rowsInView = async (pane) =>
+  (await pane.locator('.xterm-rows > *').allTextContents()).join('\n');
+
+/** xterm's rows ignore the pointer, so the mouse goes to their place. */
+async function mouseAt(row, act) {
+  await row.waitFor();
+  let box = null;
+  await expect.poll(async () => (box = await row.boundingBox())).not.toBeNull();
+  await act(row.page().mouse, box.x + 12, box.y + box.height / 2);
+}
+
+test('a learner pastes a perf command, and reads its last line whole', async () => {
+  const { page, screen, pane } = await start(`${perfLesson}#steady`);
+  await page.evaluate("lab.solve('broker')");
+  await page.getByTitle('Close Show me').click();
+  const field = page.locator('#steady .command');
+  await field.locator('code').evaluate((code) => {
+    code.textContent = `cd $KAFKA_HOME\n${code.textContent.replace('20000', '2000')}\n`;
+  });
+  await field.getByRole('button', { name: 'Copy' }).click();
+  await pane().click();
+  await page.keyboard.press('Control+v');
+  await expect.poll(() => screen()).toMatch(/~\]\$ cd \$KAFKA_HOME\nbin.*acks=1$/);
+  await page.keyboard.press('Enter');
+  await expect
+    .poll(async () => (await rowsInView(pane())).replaceAll(/\s/g, ''))
+    .toMatch(/2000recordssent,[^[]*99\.9th\./);
+});
+
+test('Ctrl-C copies a selection and interrupts without one; Ctrl-F finds scrolled lines', async () => {
+  const { page, screen, pane, enter } = await start(perfLesson);
+  await enter('echo needle; seq 100; echo copied; cat', /\ncopied$/);
+  await mouseAt(pane().getByText('copied', { exact: true }), (mouse, x, y) => mouse.dblclick(x, y));
+  await page.keyboard.press('Control+c');
+  await page.keyboard.press('Control+v');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => screen()).toMatch(/\ncopied\ncopied\ncopied$/);
+  await page.keyboard.press('Control+c');
+  await expect.poll(() => screen()).toMatch(/\^C\n.*\$$/);
+
+  await page.keyboard.press('Control+f');
+  await page.getByRole('searchbox', { name: 'Find in the terminal' }).fill('NEEDLE');
+  await page.getByText('2/2', { exact: true }).waitFor();
+  await expect.poll(() => rowsInView(pane())).toMatch(/needle\s*\n1\s*\n/);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: /^↓ \d+ more/ }).click();
+  await expect.poll(() => rowsInView(pane())).toContain('^C');
+
+  await enter('clear; echo http://localhost:8048/x.', /^http/);
+  await mouseAt(pane().getByText('http://localhost'), async (mouse, x, y) => {
+    await mouse.move(x, y);
+    await pane().locator('.xterm-cursor-pointer').waitFor();
+    await mouse.click(x, y);
+  });
+  await page.getByText('No server responds at worker1:8048').waitFor();
+});
+
+test('a clicked terminal grows after the click, and the others show their newest lines', async () => {
+  const { page, pane, enter } = await start('/en/03-kraft/02-three-nodes/#format');
+  const heightOf = async (id) => (await pane(id).boundingBox()).height;
+  await enter('seq 30', /\n30\n/, 'worker3');
+  await pane('worker2').click();
+  await expect.poll(() => heightOf('worker2')).toBeGreaterThan(12 * 17);
+  const strip = await pane('worker3').boundingBox();
+  const lastLine = pane('worker3').getByText('30', { exact: true });
+  await expect.poll(async () => Math.round((await lastLine.boundingBox())?.y - strip.y)).toBe(5);
+
+  await page.mouse.move(strip.x + 400, strip.y + 10);
+  await page.mouse.down();
+  await enter('echo meanwhile', /\nmeanwhile/, 'worker2');
+  expect(await pane('worker3').boundingBox()).toEqual(strip);
+  await page.mouse.up();
+  await expect.poll(() => heightOf('worker3')).toBeGreaterThan(12 * 17);
+  expect(await heightOf('worker2')).toBeLessThan(50);
+});
+
+test('a block shows how its command went, with the output from its start and the marked line', async () => {
+  const { page, pane } = await start(`${perfLesson}#topic`);
+  const [create, describe] = await page.locator('#topic lab-command').all();
+  const run = (block) => block.getByRole('button', { name: 'Run in' }).click();
+  await pressInStep(page.locator('#broker lesson-step'), 'solve');
+  await page.locator('#broker lesson-step[data-passed]').waitFor();
+  // Show me has not changed this terminal's directory.
+  await run(create);
+  await create.getByText('Done').waitFor();
+  await run(create);
+  await create.getByText('Failed (exit 1)').waitFor();
+  await run(describe);
+  await pane().locator('.marked-output').waitFor();
+
+  await create.locator('code').evaluate((code) => code.replaceChildren('seq 501 700'));
+  await run(create);
+  await expect.poll(() => rowsInView(pane())).toMatch(/seq\s501\s700\s*\n501\s*\n/);
+  await page.getByRole('link', { name: 'Leader', exact: true }).click();
+  await expect.poll(() => rowsInView(pane())).toContain('Leader:');
+
+  await create.locator('code').evaluate((code) => code.replaceChildren('cat'));
+  await run(create);
+  await create.getByRole('button', { name: 'Stop' }).click();
+  await create.getByText('Stopped').waitFor();
+});
+
+test('Retry and a reload keep a terminal’s directory and exported variables', async () => {
+  const { page, enter } = await start(`${perfLesson}#topic`);
+  const expectPlace = () => enter('clear; echo "$PWD $A [$GONE]"', /^\/tmp a;b=中 \+ \[]\n/);
+  await enter("export GONE=1; cd /tmp; export A='a;b=中 +'; unset GONE", /tmp\]\$$/);
+  page.once('dialog', (dialog) => void dialog.accept());
+  await pressInStep(page.locator('#topic lesson-step'), 'retry');
+  await page.getByText('The lab is at the start of this step.').waitFor({ timeout: 90_000 });
+  await expectPlace();
+  await untilLabIsSaved(page);
+  await page.reload();
+  await page.evaluate('lab.start()');
+  await expectPlace();
+});

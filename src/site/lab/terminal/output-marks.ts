@@ -1,0 +1,55 @@
+import type { IDisposable, Terminal } from '@xterm/xterm';
+import type { OutputMark } from '../running-lab.ts';
+import { type PrintedLine, printedLines } from './printed-lines.ts';
+
+/** Highlights the lines of a terminal's output that the lesson's text refers to. */
+export class OutputMarks {
+  readonly #terminal: Terminal;
+  #markers: IDisposable[] = [];
+
+  constructor(terminal: Terminal) {
+    this.#terminal = terminal;
+  }
+
+  /** Replaces the highlights, and scrolls to the first if it is out of view. Returns whether any line was found. */
+  show(marks: readonly OutputMark[]): boolean {
+    for (const marker of this.#markers.splice(0)) marker.dispose();
+    const lines = printedLines(this.#terminal);
+    const found = marks.flatMap((mark) => {
+      const run = lastRunOf(lines, mark.text);
+      for (const line of run) this.#highlight(line, line === run[0] ? mark.note : undefined);
+      return run.slice(0, 1);
+    });
+    if (found[0] !== undefined) this.#scrollTo(found[0]);
+    return 0 < found.length;
+  }
+
+  #scrollTo({ firstRow, lastRow }: PrintedLine): void {
+    const { buffer, rows } = this.#terminal;
+    const top = buffer.active.viewportY;
+    if (firstRow < top || top + rows <= lastRow)
+      this.#terminal.scrollToLine(Math.max(0, firstRow - 1));
+  }
+
+  #highlight({ text, firstRow, lastRow }: PrintedLine, note = ''): void {
+    const terminal = this.#terminal;
+    const { baseY, cursorY } = terminal.buffer.active;
+    const marker = terminal.registerMarker(firstRow - baseY - cursorY);
+    this.#markers.push(marker);
+    const height = lastRow - firstRow + 1;
+    terminal.registerDecoration({ marker, width: terminal.cols, height })?.onRender((element) => {
+      element.classList.add('marked-output');
+      // A letter of the note is at most two columns wide.
+      element.dataset['note'] = text.length + 2 * note.length < terminal.cols ? note : '';
+    });
+  }
+}
+
+/** Returns the last adjacent lines of output that contain a text. */
+function lastRunOf(lines: readonly PrintedLine[], text: string): readonly PrintedLine[] {
+  const isMatch = (line: PrintedLine) => line.text.includes(text) && !prompt.test(line.text);
+  const upToLast = lines.slice(0, lines.findLastIndex(isMatch) + 1);
+  return upToLast.slice(upToLast.findLastIndex((line) => !isMatch(line)) + 1);
+}
+
+const prompt = /^\[\S+@.*\]\$ /;

@@ -1,0 +1,33 @@
+import type { Terminal } from '@xterm/xterm';
+
+/**
+ * Leaves some keys to the browser. Its own copy and paste need no clipboard API, so they work on plain http.
+ * - Ctrl-V pastes. Ctrl-C copies a selection, and reaches the program if there is none.
+ * - Ctrl-F searches.
+ * - Tab completes words, but after Escape it leaves the terminal (WCAG 2.1.2, No Keyboard Trap).
+ */
+export function connectKeys(terminal: Terminal, onSearch: () => void): void {
+  let isEscaped = false;
+  terminal.attachCustomKeyEventHandler((event) => {
+    if (event.type !== 'keydown') return true;
+    const isLeaving = event.key === 'Tab' && isEscaped;
+    if (event.key !== 'Shift') isEscaped = event.key === 'Escape';
+    const shortcut = shortcutOf(event);
+    if (shortcut === 'f') onSearch();
+    else if (shortcut === 'c' && terminal.hasSelection()) copy(terminal);
+    else return !isLeaving && shortcut !== 'v';
+    event.preventDefault();
+    return false;
+  });
+}
+
+/** Uses the key code, as xterm does, because a layout without Latin letters has other key names. */
+function shortcutOf({ ctrlKey, metaKey, altKey, keyCode }: KeyboardEvent): string | undefined {
+  return (ctrlKey || metaKey) && !altKey ? String.fromCharCode(keyCode).toLowerCase() : undefined;
+}
+
+/** Clears the selection, so that the next Ctrl-C interrupts. */
+function copy(terminal: Terminal): void {
+  document.execCommand('copy');
+  terminal.clearSelection();
+}

@@ -1,0 +1,69 @@
+import type { VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { fill } from '../../../ui/translate.ts';
+import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import { Button, IconButton } from '../controls.tsx';
+import type { TerminalView } from './terminal-view.ts';
+
+interface ToolsProps {
+  readonly view: TerminalView;
+  readonly text: WorkbenchTexts;
+}
+
+/** The right side of a terminal's header: what runs in it, the way back to its newest line, and the search. */
+export function terminalTools(view: TerminalView, text: WorkbenchTexts): VNode {
+  return <TerminalTools view={view} text={text} />;
+}
+
+function TerminalTools({ view, text }: ToolsProps): VNode {
+  if (view.isSearching.value) return <Search view={view} text={text} />;
+  const [running, below] = [view.running.value, view.rowsBelow.value];
+  return (
+    <span>
+      {0 < below && (
+        <Button class="terminal-more" onClick={() => view.scrollToBottom()}>
+          {`↓ ${fill(text.moreLines, { count: below })}`}
+        </Button>
+      )}
+      {running !== '' && (
+        <span class="run-badge" data-state="running" title={running}>
+          {text.running}
+        </span>
+      )}
+      <IconButton icon="search" label={text.findInTerminal} onClick={() => view.openSearch()} />
+    </span>
+  );
+}
+
+function Search({ view, text }: ToolsProps): VNode {
+  const field = useRef<HTMLInputElement>(null);
+  const [state, setState] = useState({ query: '', back: 0, number: 0, count: 0 });
+  useEffect(() => field.current?.focus(), []);
+  const find = (query: string, back: number) =>
+    setState({ query, back, ...view.find(query, back) });
+  const move = (by: number) => find(state.query, state.back + by);
+  const onKey = (event: KeyboardEvent) => {
+    // The tab strip around this field has its own use for keys.
+    event.stopPropagation();
+    if (event.isComposing) return;
+    if (event.key === 'Escape') view.closeSearch();
+    else if (event.key === 'Enter') move(event.shiftKey ? -1 : 1);
+  };
+  return (
+    <span class="terminal-search">
+      <input
+        ref={field}
+        type="search"
+        spellcheck={false}
+        aria-label={text.findInTerminal}
+        placeholder={text.findInTerminal}
+        onInput={({ currentTarget }) => find(currentTarget.value, 0)}
+        onKeyDown={onKey}
+      />
+      <output>{state.query && `${state.number}/${state.count}`}</output>
+      <IconButton icon="up" label={text.olderMatch} onClick={() => move(1)} />
+      <IconButton icon="down" label={text.newerMatch} onClick={() => move(-1)} />
+      <IconButton icon="close" label={text.closeSearch} onClick={() => view.closeSearch()} />
+    </span>
+  );
+}

@@ -1,0 +1,14 @@
+import type { Locator } from 'playwright-core';
+
+export type StepAction = 'check' | 'hint' | 'solve' | 'retry';
+
+/** Presses a button of a step's checklist. Beside a lab, all but Check are in its menu. */
+export async function pressInStep(
+  checklist: Locator,
+  action: StepAction,
+  gesture: 'click' | 'tap' = 'click',
+): Promise<void> {
+  const menu = checklist.locator('[data-action="more"]');
+  if (action !== 'check' && (await menu.isVisible())) await menu[gesture]();
+  await checklist.locator(`[data-action="${action}"]`)[gesture]();
+}
