@@ -1,5 +1,5 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type BrowserLab, openBrowserLab } from '../testing/browser/browser-lab.ts';
+import { describe, expect, test } from 'vitest';
+import { useBrowserLab } from '../testing/browser/browser-lab.ts';
 
 // Types of what `e2e/page.ts` puts on its page; the functions below run there.
 interface TestProcess {
@@ -50,13 +50,7 @@ describe.each([
   { name: 'in a secure context', isInsecure: false, isIsolated: false },
   { name: 'on plain http', isInsecure: true, isIsolated: false },
 ])('in-tab machines $name', ({ isInsecure, isIsolated }) => {
-  let browser: BrowserLab;
-
-  beforeAll(async () => {
-    browser = await openBrowserLab({ entries, page: 'page', isInsecure, isIsolated });
-    await browser.page.evaluate('bootTestLab()');
-  });
-  afterAll(() => browser?.close());
+  const browser = useBrowserLab({ entries, page: 'page', isInsecure, isIsolated });
 
   test('have shared memory only on an isolated page', async () => {
     expect(await browser.page.evaluate('crossOriginIsolated')).toBe(isIsolated);
@@ -176,10 +170,5 @@ describe.each([
       return { exitCode: await cat.process.exit };
     });
     expect(output).toEqual({ exitCode: 0 });
-  });
-
-  test('ask nothing of any other origin and log no error', () => {
-    expect(browser.foreignRequests).toEqual([]);
-    expect(browser.errors).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { nodeShimsForEsbuild } from '../integration/node-shims.ts';
-import { type BrowserLab, openBrowserLab } from '../testing/browser/browser-lab.ts';
+import { useBrowserLab } from '../testing/browser/browser-lab.ts';
 
 interface Result {
   readonly exitCode: number;
@@ -15,23 +15,17 @@ declare const shell: (text: string) => Promise<Result>;
 declare const run: (command: string, machine?: string) => Promise<Result>;
 
 describe('node in a worker', () => {
-  let browser: BrowserLab;
-
-  beforeAll(async () => {
-    browser = await openBrowserLab({
-      entries: [
-        'runtime/e2e/page.ts',
-        'runtime/kernel-worker.ts',
-        'runtime/e2e/test-program-worker.ts',
-        'runtime/node-worker.ts',
-      ],
-      page: 'page',
-      isInsecure: true,
-      plugins: [nodeShimsForEsbuild],
-    });
-    await browser.page.evaluate('bootTestLab()');
+  const browser = useBrowserLab({
+    entries: [
+      'runtime/e2e/page.ts',
+      'runtime/kernel-worker.ts',
+      'runtime/e2e/test-program-worker.ts',
+      'runtime/node-worker.ts',
+    ],
+    page: 'page',
+    isInsecure: true,
+    plugins: [nodeShimsForEsbuild],
   });
-  afterAll(() => browser?.close());
 
   async function node(files: Record<string, string>, args = ''): Promise<Result> {
     return await browser.page.evaluate(
@@ -248,7 +242,7 @@ try { await kafka.producer().connect(); } catch (error: any) { console.log(error
     expect(result.output).toContain('ECONNREFUSED 10.0.0.11:9092');
   });
 
-  test('runs the unmodified kafkajs against the broker in the tab: admin, producer, consumer group', async () => {
+  async function startBroker(): Promise<void> {
     const config = new URL('../../sandboxes/kafka/config/kraft/server.properties', import.meta.url);
     await browser.page.evaluate(
       async (text) => {
@@ -264,10 +258,14 @@ try { await kafka.producer().connect(); } catch (error: any) { console.log(error
       'cd $KAFKA_HOME; chmod +x bin/*; ' +
         'kafka-storage.sh format -t $(kafka-storage.sh random-uuid) -c server.properties; ' +
         'kafka-server-start.sh -daemon server.properties; ' +
-        'for i in $(seq 100); do grep -qs "Kafka Server started" logs/server.log && break; sleep 0.1; done; ' +
+        'for i in $(seq 1000); do grep -qs "Kafka Server started" logs/server.log && break; sleep 0.1; done; ' +
         'tail -3 logs/server.log',
     );
     expect(start.output).toContain('Kafka Server started');
+  }
+
+  test('runs the unmodified kafkajs against the broker in the tab: admin, producer, consumer group', async () => {
+    await startBroker();
     const result = await node({
       'group.ts': `import { Kafka, CompressionTypes, logLevel } from 'kafkajs';
 const kafka = new Kafka({ brokers: ['worker1:9092'], logLevel: logLevel.ERROR });
@@ -301,6 +299,7 @@ await admin.disconnect();
   });
 
   test('runs WordCount with brokerlab/streams, and names the line of a program that fails', async () => {
+    await startBroker();
     const result = await node({
       'count.ts': `import { Kafka, logLevel } from 'kafkajs';
 import { KafkaStreams, Produced, Serdes, StreamsBuilder } from 'brokerlab/streams';
@@ -343,14 +342,10 @@ await consumer.disconnect();
 `,
     });
     expect(result.output).toBe('hello 1n\nkafka 1n\nhello 2n\ntab 1n\n');
+    // kafkajs may log a retry before it, while the broker creates __consumer_offsets.
     expect(result.errors).toMatch(
-      /^StreamsException: Exception caught in process. taskId=0_0, processor=KSTREAM-PEEK-0000000002, topic=inputTopic, partition=0, offset=1: no booms\n.*count.ts:12:54/,
+      /^StreamsException: Exception caught in process. taskId=0_0, processor=KSTREAM-PEEK-0000000002, topic=inputTopic, partition=0, offset=1: no booms\n.*count.ts:12:54/m,
     );
     expect(result.exitCode).toBe(1);
-  });
-
-  test('logs no error of its own and asks no other origin', () => {
-    expect(browser.errors).toEqual([]);
-    expect(browser.foreignRequests).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { nodeShimsForEsbuild } from '../integration/node-shims.ts';
-import { type BrowserLab, openBrowserLab } from '../testing/browser/browser-lab.ts';
+import { useBrowserLab } from '../testing/browser/browser-lab.ts';
 
 interface Process {
   write(data: string): void;
@@ -17,22 +17,16 @@ declare const shell: (
 ) => Promise<{ exitCode: number; output: string; errors: string }>;
 
 describe('the shell in a worker', () => {
-  let browser: BrowserLab;
-
-  beforeAll(async () => {
-    browser = await openBrowserLab({
-      entries: [
-        'runtime/e2e/page.ts',
-        'runtime/kernel-worker.ts',
-        'runtime/e2e/test-program-worker.ts',
-        'runtime/node-worker.ts',
-      ],
-      page: 'page',
-      plugins: [nodeShimsForEsbuild],
-    });
-    await browser.page.evaluate('bootTestLab()');
+  const browser = useBrowserLab({
+    entries: [
+      'runtime/e2e/page.ts',
+      'runtime/kernel-worker.ts',
+      'runtime/e2e/test-program-worker.ts',
+      'runtime/node-worker.ts',
+    ],
+    page: 'page',
+    plugins: [nodeShimsForEsbuild],
   });
-  afterAll(() => browser?.close());
 
   async function sh(text: string, machine?: string): Promise<string> {
     const result = await browser.page.evaluate(([t, m]) => shell(t, m), [text, machine] as const);
@@ -109,10 +103,5 @@ describe('the shell in a worker', () => {
     });
     expect(screen.seen[0]).toContain('[learner@worker1 ~]$');
     expect(screen.exitCode).toBe(4);
-  });
-
-  test('logs no error and asks no other origin', () => {
-    expect(browser.errors).toEqual([]);
-    expect(browser.foreignRequests).toEqual([]);
   });
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { AclAdmin } from '../../client/admin/acl-admin.ts';
 import { Admin } from '../../client/admin/admin.ts';
 import { GroupAdmin } from '../../client/admin/group-admin.ts';
@@ -73,7 +73,14 @@ beforeAll(async () => {
   server = await serveHttp({ ...ports, address, handler: efak.handler, onError });
   origin = `http://127.0.0.1:${server.address.port}`;
   browser = await launchChromium();
+});
+
+beforeEach(async ({ onTestFinished }) => {
   page = await browser.newPage();
+  onTestFinished(() => page.close());
+  await page.request.post(`${origin}/api/session`, {
+    data: { username: 'admin', password: '123456' },
+  });
 });
 
 afterAll(async () => {
@@ -153,6 +160,7 @@ describe('the page', () => {
     const files = ['app.js', 'style.css'].map((name) => readFileSync(join(folder, 'web', name)));
     const sizes = files.map((file) => gzipSync(file).byteLength);
     expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(loadBytesMax);
+    await page.context().clearCookies();
     await page.goto(origin);
     await page.getByLabel('Name').fill('admin');
     expect(await problemsOf()).toEqual([]);
@@ -282,39 +290,29 @@ describe('the page', () => {
     const ends = page.locator('section:has(h2:text-is("Partitions")) tbody td:nth-child(6)');
     const written = async () =>
       (await ends.allTextContents()).reduce((sum, end) => sum + Number(end), 0);
-    await expect.poll(written, { timeout: 20_000 }).toBe(2);
+    await expect.poll(written).toBe(2);
   });
 });
 
 describe('an operator', () => {
-  async function loggedInPage(): Promise<Page> {
-    const own = await browser.newPage();
-    onTestFinished(() => own.close());
-    await own.request.post(`${origin}/api/session`, {
-      data: { username: 'admin', password: '123456' },
-    });
-    return own;
-  }
-
   test('executes the reset that the preview shows', async () => {
-    const own = await loggedInPage();
     const post = (path: string, data: object) =>
-      own.request.post(`${origin}/api/clusters/c/${path}`, { data });
+      page.request.post(`${origin}/api/clusters/c/${path}`, { data });
     for (const topic of ['a', 'b']) {
       await post('topics', { name: topic });
       await post(`topics/${topic}/records`, { value: 'x', count: 10 });
       await post('groups/g/offsets', { topic, to: 'offset', value: 6, confirm: 'yes' });
     }
-    await own.goto(`${origin}/c/groups/g`);
-    await own.selectOption('[name=topic]', 'b');
-    const execute = own.getByRole('button', { name: 'Execute' });
-    await own.getByRole('button', { name: 'Preview' }).click();
+    await page.goto(`${origin}/c/groups/g`);
+    await page.selectOption('[name=topic]', 'b');
+    const execute = page.getByRole('button', { name: 'Execute' });
+    await page.getByRole('button', { name: 'Preview' }).click();
     await execute.waitFor();
-    await own.selectOption('[name=to]', 'latest');
+    await page.selectOption('[name=to]', 'latest');
     await execute.waitFor({ state: 'detached' });
-    await own.getByRole('button', { name: 'Preview' }).click();
+    await page.getByRole('button', { name: 'Preview' }).click();
     await execute.click();
-    await own.getByText('The group now has these offsets').waitFor();
+    await page.getByText('The group now has these offsets').waitFor();
     for (const [topic, from] of [
       ['a', 6],
       ['b', 10],
@@ -326,102 +324,94 @@ describe('an operator', () => {
   });
 
   test('pages through records, unfolds one, and downloads it', async () => {
-    const own = await loggedInPage();
     const api = `${origin}/api/clusters/c/topics`;
-    await own.request.post(api, { data: { name: 'teas' } });
+    await page.request.post(api, { data: { name: 'teas' } });
     const value = '{"id":{n},"cup":{"lid":{"colour":"green"}}}';
-    await own.request.post(`${api}/teas/records`, { data: { key: 'k{n}', value, count: 120 } });
-    await own.goto(`${origin}/c/topics/teas/records`);
+    await page.request.post(`${api}/teas/records`, { data: { key: 'k{n}', value, count: 120 } });
+    await page.goto(`${origin}/c/topics/teas/records`);
     for (const rows of ['1–50 of 50 so far', '51–100 of 100 so far']) {
-      await own.getByText(rows).waitFor();
-      await own.getByRole('button', { name: 'Older' }).click();
+      await page.getByText(rows).waitFor();
+      await page.getByRole('button', { name: 'Older' }).click();
     }
-    await own.getByText('101–120 of 120').waitFor();
-    await own.getByRole('button', { name: 'Details of record 0 1', exact: true }).click();
-    const detail = own.locator('.detail');
+    await page.getByText('101–120 of 120').waitFor();
+    await page.getByRole('button', { name: 'Details of record 0 1', exact: true }).click();
+    const detail = page.locator('.detail');
     expect(await detail.textContent()).not.toContain('green');
     await detail.getByText('"lid"').click();
     await detail.getByText('"green"').waitFor();
-    const downloading = own.waitForEvent('download');
-    await own.getByRole('link', { name: 'Download' }).click();
+    const downloading = page.waitForEvent('download');
+    await page.getByRole('link', { name: 'Download' }).click();
     expect(readFileSync(await (await downloading).path(), 'utf8')).toBe(value.replace('{n}', '2'));
-    await own.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await own.getByRole('button', { name: 'Copy the value' }).click();
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.getByRole('button', { name: 'Copy the value' }).click();
     await expect
-      .poll(() => own.evaluate('navigator.clipboard.readText()'))
+      .poll(() => page.evaluate('navigator.clipboard.readText()'))
       .toBe(value.replace('{n}', '2'));
-    await own.getByRole('link', { name: 'Filter by this key' }).click();
-    await own.getByText('Searched all 120 offsets. Matches: 1', { exact: true }).waitFor();
+    await page.getByRole('link', { name: 'Filter by this key' }).click();
+    await page.getByText('Searched all 120 offsets. Matches: 1', { exact: true }).waitFor();
   });
 
   test('stops a long search and continues it', async () => {
-    const own = await loggedInPage();
     const api = `${origin}/api/clusters/c/topics`;
-    await own.request.post(api, { data: { name: 'hay' } });
-    await own.request.post(`${api}/hay/records`, { data: { value: 'straw {n}.', count: 1_000 } });
+    await page.request.post(api, { data: { name: 'hay' } });
+    await page.request.post(`${api}/hay/records`, { data: { value: 'straw {n}.', count: 1_000 } });
     let isHeld = true;
     // Small steps make the search long. The second one waits until the test has stopped the search.
-    await own.route('**/messages?*', async (route) => {
+    await page.route('**/messages?*', async (route) => {
       const url = route
         .request()
         .url()
         .replace(/scan=\d+/, 'scan=100');
       if (!isHeld || !url.includes('resume')) await route.continue({ url });
     });
-    await own.goto(`${origin}/c/topics/hay/records?search=straw+7.`);
-    await own.getByText('Searched 100 of 1,000 offsets. Matches: 0').waitFor();
-    await own.getByRole('button', { name: 'Stop' }).click();
+    await page.goto(`${origin}/c/topics/hay/records?search=straw+7.`);
+    await page.getByText('Searched 100 of 1,000 offsets. Matches: 0').waitFor();
+    await page.getByRole('button', { name: 'Stop' }).click();
     isHeld = false;
-    await own.getByRole('button', { name: 'Search the rest' }).click();
-    await own.getByText('Searched all 1,000 offsets. Matches: 1').waitFor();
-    expect(await own.locator('mark').allInnerTexts()).toEqual(['straw 7.']);
+    await page.getByRole('button', { name: 'Search the rest' }).click();
+    await page.getByText('Searched all 1,000 offsets. Matches: 1').waitFor();
+    expect(await page.locator('mark').allInnerTexts()).toEqual(['straw 7.']);
   });
 
   test('finds a failed connector from the overview, and restarts its task', async () => {
-    const own = await loggedInPage();
-    await own.goto(`${origin}/c`);
-    await own.getByRole('link', { name: 'Connectors with a failure: 1' }).click();
-    await own.getByRole('link', { name: attack }).click();
-    await own.getByRole('button', { name: 'Restart', exact: true }).click();
+    await page.goto(`${origin}/c`);
+    await page.getByRole('link', { name: 'Connectors with a failure: 1' }).click();
+    await page.getByRole('link', { name: attack }).click();
+    await page.getByRole('button', { name: 'Restart', exact: true }).click();
     await expect.poll(() => connectCalls).toEqual([`POST /${attack}/tasks/0/restart`]);
   });
 
   test('sorts and filters tables', async () => {
-    const own = await loggedInPage();
-    await own.goto(`${origin}/c/topics`);
-    await own.getByRole('button', { name: 'End offsets' }).click();
-    const first = () => own.locator('tbody td').first().textContent();
-    await expect.poll(first, { timeout: 20_000 }).toBe('hay');
-    await own.goto(`${origin}/c/audit`);
-    await own.getByLabel('Filter').fill('send records to');
-    await own.getByRole('button', { name: 'Action' }).click();
+    await page.goto(`${origin}/c/topics`);
+    await page.getByRole('button', { name: 'End offsets' }).click();
+    const first = () => page.locator('tbody td').first().textContent();
+    await expect.poll(first).toBe('hay');
+    await page.goto(`${origin}/c/audit`);
+    await page.getByLabel('Filter').fill('send records to');
+    await page.getByRole('button', { name: 'Action' }).click();
     await expect
-      .poll(() => own.locator('tbody td:nth-child(4)').allInnerTexts())
+      .poll(() => page.locator('tbody td:nth-child(4)').allInnerTexts())
       .toEqual(['a', 'b', 'hay', 'teas'].map((topic) => `Send records to ${topic} in c`));
   });
 
   test('sees a firing alert on the overview and in the navigation, also in Chinese', async () => {
-    const own = await loggedInPage();
     const rule = { cluster: 'c', kind: 'group-lag', target: 'g', threshold: 1 };
-    await own.request.post(`${origin}/api/alerts`, { data: rule });
-    await own.goto(`${origin}/c`);
-    await own.getByRole('heading', { name: 'Group g is 4 offsets behind' }).waitFor();
-    await own.getByRole('link', { name: 'Alerts 1 firing' }).waitFor();
+    await page.request.post(`${origin}/api/alerts`, { data: rule });
     await page.goto(`${origin}/c`);
-    await page.getByRole('link', { name: 'Open g' }).waitFor();
+    await page.getByRole('heading', { name: 'Group g is 4 offsets behind' }).waitFor();
+    await page.getByRole('link', { name: 'Alerts 1 firing' }).waitFor();
     expect(await problemsOf()).toEqual([]);
-    await own.getByRole('link', { name: 'Open g' }).click();
-    await own.getByRole('heading', { name: /^Stopped No members/ }).waitFor();
-    await own.getByText('Retention can delete unread records of a-0 in 7 days').waitFor();
-    await own.getByRole('button', { name: '中文' }).click();
-    await own.getByRole('link', { name: /^告警/ }).click();
-    await own.getByText('消费者组 g 积压 4 个 offset，阈值为 1。').waitFor();
+    await page.getByRole('link', { name: 'Open g' }).click();
+    await page.getByRole('heading', { name: /^Stopped No members/ }).waitFor();
+    await page.getByText('Retention can delete unread records of a-0 in 7 days').waitFor();
+    await page.getByRole('button', { name: '中文' }).click();
+    await page.getByRole('link', { name: /^告警/ }).click();
+    await page.getByText('消费者组 g 积压 4 个 offset，阈值为 1。').waitFor();
   });
 
   test('sees a group through a proxy that fails each first request, and is slower than the updates', async () => {
-    const own = await loggedInPage();
     const failed = new Set<string>();
-    await own.route('**/api/**', async (route) => {
+    await page.route('**/api/**', async (route) => {
       const url = route.request().url();
       const isFirst = !failed.has(url);
       failed.add(url);
@@ -429,8 +419,8 @@ describe('an operator', () => {
       if (url.includes('/groups/')) await new Promise((resolve) => setTimeout(resolve, 1_200));
       await route.continue();
     });
-    await own.goto(`${origin}/c/groups/${encodeURIComponent(attack)}`);
-    await own.getByRole('cell', { name: 'orders' }).waitFor();
-    expect(await own.locator('.notice').count()).toBe(0);
+    await page.goto(`${origin}/c/groups/${encodeURIComponent(attack)}`);
+    await page.getByRole('cell', { name: 'orders' }).waitFor();
+    expect(await page.locator('.notice').count()).toBe(0);
   });
 });

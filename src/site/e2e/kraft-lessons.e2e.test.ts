@@ -34,14 +34,13 @@ function numberAfter(label: string, text: string): number {
   return Number(new RegExp(`^${label}:\\s+(\\d+)`, 'm').exec(text)?.[1]);
 }
 
-test('three empty machines become a cluster by the lesson’s commands, offline', async () => {
+test('three empty machines become a cluster offline, which outlasts a kill and a cut', async () => {
   for (const step of ['configure', 'format', 'start', 'topic', 'records']) {
     await opened.page.evaluate(`lab.solve('${step}')`);
     expect(await opened.page.evaluate(`lab.check('${step}')`)).toMatchObject({ passed: true });
   }
-});
 
-test('the killed active controller is followed by another, and comes back with lab start', async () => {
+  // The killed active controller gets a successor, and comes back.
   const before = (await exec(describeQuorum)).stdout;
   const leader = numberAfter('LeaderId', before);
   expect((await exec(`lab kill worker${leader}`)).stdout).toMatch(
@@ -54,21 +53,17 @@ test('the killed active controller is followed by another, and comes back with l
   await expect
     .poll(async () => (await exec('lab status')).stdout.match(/Kafka \d+/g))
     .toHaveLength(3);
-});
 
-test('a machine that is cut off cannot be reached, and can again when the network is whole', async () => {
+  // A machine that is cut off can be reached again after `lab heal`.
   expect((await exec('lab cut worker3')).stdout).toContain('worker3');
   expect((await exec('ssh worker3 hostname')).exitCode).toBe(255);
   await exec('lab heal');
   expect((await exec('ssh worker3 hostname')).stdout).toBe('worker3\n');
-});
 
-test('a command of the text runs in a second terminal that a click opens', async () => {
+  // A command of the text opens a second terminal.
   const second = { machine: 'worker1', terminal: 2, command: 'echo in-the-second > ~/second' };
   await opened.page.evaluate(
     `lab.runInTerminal(${JSON.stringify({ ...second, interrupt: false })})`,
   );
-  await expect
-    .poll(async () => (await exec('cat ~/second')).stdout, { timeout: 10_000 })
-    .toBe('in-the-second\n');
+  await expect.poll(async () => (await exec('cat ~/second')).stdout).toBe('in-the-second\n');
 });

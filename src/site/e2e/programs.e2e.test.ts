@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { type OpenPage, openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 
@@ -9,19 +9,25 @@ let errors: readonly string[];
 
 beforeAll(async () => {
   site = await openSite({ worksOffline: true });
+});
+beforeEach(async ({ onTestFinished }) => {
   const opened = await site.open('/en/04-streams/02-wordcount-dsl/', {
     viewport: { width: 1440, height: 900 },
   });
+  onTestFinished(() => opened.context.close());
   ({ page, errors } = opened);
   await page.waitForSelector('html[data-offline="ready"]');
   await opened.context.setOffline(true);
   await page.evaluate('lab.start()');
   await page.evaluate('lab.showPane("editor")');
 });
+afterEach(() => {
+  expect.soft(errors).toEqual([]);
+});
 afterAll(() => site?.close());
 
 describe('a program in the editor, with the network off', () => {
-  test('has type errors marked while it is typed', async () => {
+  test('has its mistakes marked while it is typed, and its names completed and explained', async () => {
     const editor = page.getByRole('textbox', {
       name: 'worker1:/home/learner/wordcount/WordCount.ts',
     });
@@ -34,9 +40,8 @@ describe('a program in the editor, with the network off', () => {
     expect(await problemsOf(page)).toEqual([]);
     for (const _ of 'const wrong: number = "text";') await page.keyboard.press('Backspace');
     await mark.waitFor({ state: 'detached' });
-  });
 
-  test('names a Chinese comma, in the editor and in the terminal', async () => {
+    // A Chinese comma is named in the editor and in the terminal.
     await page.keyboard.insertText('console.log(1，2)');
     await page.locator('.cm-lintRange-error').first().hover();
     await page.getByText('， is Chinese punctuation. Type , in').first().waitFor();
@@ -44,9 +49,32 @@ describe('a program in the editor, with the network off', () => {
     await page.locator('.cm-lintRange-error').first().waitFor({ state: 'detached' });
     const wide = `echo 'const a = { key: "，"， value: 1 };' > /tmp/wide.ts; node /tmp/wide.ts 2>&1`;
     expect(await exec(wide)).toContain('， is Chinese punctuation (中文标点). Type , instead.');
+
+    for (const [module, name, code, completion, hint] of [
+      ['kafkajs', 'Kafka', 'new Kafka({ brokers: [] }).prod', 'producer', 'KafkaConfig'],
+      [
+        'brokerlab/streams',
+        'StreamsBuilder',
+        'new StreamsBuilder().glob',
+        'globalTable',
+        'new StreamsBuilder()',
+      ],
+    ]) {
+      await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+a');
+      await page.keyboard.insertText(`import { ${name} } from '${module}';\n${code}`);
+      await page.keyboard.press('Control+Space');
+      await page.getByRole('option', { name: completion }).waitFor();
+      await page.keyboard.press('Escape');
+      await page
+        .locator('.cm-line')
+        .last()
+        .hover({ position: { x: 55, y: 10 } });
+      await page.locator('.type-hint', { hasText: hint }).waitFor();
+      await page.mouse.move(0, 0);
+    }
   });
 
-  test('runs on a click, draws its topology with the records that pass, and runs again when it is saved', async () => {
+  test('runs on a click, draws its topology, and is stepped, reset, solved and debugged', async () => {
     await exec(
       'for t in inputTopic outputTopic; do kafka-topics.sh --bootstrap-server worker1:9092 --create --topic $t; done',
     );
@@ -74,9 +102,8 @@ describe('a program in the editor, with the network off', () => {
     await storeShows('second');
     // The counts of the ended process are gone, and so is its store.
     expect(await page.locator('.topology-stores table').count()).toBe(1);
-  });
 
-  test('is paused and stepped by keyboard, and shows its internal topics', async () => {
+    // It is paused and stepped by keyboard, and shows its internal topics.
     const bar = page.locator('.topology-bar');
     const state = page.locator('.topology-state');
     await bar.getByRole('button', { name: 'Pause' }).press('Enter');
@@ -97,18 +124,16 @@ describe('a program in the editor, with the network off', () => {
     await programButton('Stop').click();
     await statusIs('WordCount.ts has stopped.');
     await state.getByText('NOT_RUNNING').waitFor();
-  });
 
-  test('is reset with a diff', async () => {
+    // Reset shows a diff.
     await programButton('Reset').press('Enter');
     await page.getByText('0 added, 1 removed').waitFor();
     expect(await page.locator('.diff-removed').textContent()).toBe('// edited\n');
     expect(await exec(`head -n 1 ${wordCount}`)).toMatch(/^import/);
     await page.getByRole('button', { name: 'Keep' }).press('Enter');
     await page.locator('.diff-removed').waitFor({ state: 'detached' });
-  });
 
-  test('is solved whatever the learner has typed, and Undo restores the unsaved text', async () => {
+    // Show me works whatever the learner has typed, and Undo restores the unsaved text.
     await page.keyboard.press('Control+a');
     await page.keyboard.insertText('my attempt');
     await page.evaluate("lab.solve('group')");
@@ -118,15 +143,12 @@ describe('a program in the editor, with the network off', () => {
     expect(await problemsOf(page)).toEqual([]);
     await page.getByRole('button', { name: 'Undo' }).press('Enter');
     await expect.poll(() => exec(`cat ${wordCount}`)).toBe('my attempt');
-  });
 
-  test('names the line of an operator that throws', async () => {
+    // The terminal links to the line of an operator that throws.
     await programButton('Reset').click();
     await programButton(/Run|Restart/).click();
     await produce('NOTHING', '--property null.marker=NOTHING');
-    await expect
-      .poll(() => page.evaluate('lab.screen("program")'), { timeout: 20_000 })
-      .toContain('WordCount.ts:6:');
+    await expect.poll(() => page.evaluate('lab.screen("program")')).toContain('WordCount.ts:6:');
     await page.evaluate('lab.type("program", "clear; echo $HOME/wordcount/WordCount.ts:7:1\\n")');
     const row = page.locator('.xterm-rows > div', { hasText: /^\/home\/learner/ });
     await row.hover({ position: { x: 30, y: 8 }, force: true });
@@ -134,32 +156,6 @@ describe('a program in the editor, with the network off', () => {
     await row.click({ position: { x: 30, y: 8 }, force: true });
     await page.locator('.cm-activeLine', { hasText: '.groupBy' }).waitFor();
   });
-
-  test.for([
-    ['kafkajs', 'Kafka', 'new Kafka({ brokers: [] }).prod', 'producer', 'KafkaConfig'],
-    [
-      'brokerlab/streams',
-      'StreamsBuilder',
-      'new StreamsBuilder().glob',
-      'globalTable',
-      'new StreamsBuilder()',
-    ],
-  ] as const)(
-    'completes and explains the names of %s',
-    async ([module, name, code, completion, hint]) => {
-      await page.getByRole('textbox', { name: /WordCount.ts$/ }).press('Control+a');
-      await page.keyboard.insertText(`import { ${name} } from '${module}';\n${code}`);
-      await page.keyboard.press('Control+Space');
-      await page.getByRole('option', { name: completion }).waitFor();
-      await page.keyboard.press('Escape');
-      await page
-        .locator('.cm-line')
-        .last()
-        .hover({ position: { x: 55, y: 10 } });
-      await page.locator('.type-hint', { hasText: hint }).waitFor();
-      await page.mouse.move(0, 0);
-    },
-  );
 });
 
 /** Programs that would freeze or end a page, and what the terminal then says. */
@@ -182,9 +178,8 @@ const troubles = {
 };
 
 describe('a program that', () => {
-  test.each(Object.entries(troubles))(
-    '%s for ever ends with a message that names the line',
-    async (name, trouble) => {
+  test('would freeze or end the page is ended with a message that names the line', async () => {
+    for (const [name, trouble] of Object.entries(troubles)) {
       await openProgram(name, trouble.code);
       await programButton('Run').click();
       const said = new RegExp(`${trouble.says.source}[\\s\\S]*${name}\\.ts:1:`);
@@ -193,21 +188,14 @@ describe('a program that', () => {
         .toMatch(said);
       expect(await exec('echo alive')).toBe('alive\n');
       await programButton('Run').waitFor();
-    },
-  );
+    }
 
-  test('is busy without end can be stopped before that', async () => {
+    // A busy program can be stopped before that.
     await openProgram('busy', "process.on('SIGINT', () => {}); console.log('busy now'); for (;;);");
     await programButton('Run').click();
-    await expect
-      .poll(() => page.evaluate('lab.screen("program")'), { timeout: 20_000 })
-      .toContain('\nbusy now');
+    await expect.poll(() => page.evaluate('lab.screen("program")')).toContain('\nbusy now');
     await programButton('Stop').click();
     await statusIs(/^busy.ts did not react to Ctrl-C, so it was killed/);
-  });
-
-  test('logs no error of the page', () => {
-    expect(errors).toEqual([]);
   });
 });
 

@@ -1,18 +1,15 @@
 import { readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
+import { afterEach, beforeAll, beforeEach, expect } from 'vitest';
 import { launchChromium } from './chromium.ts';
 
-/** A page in Chromium with the scripts of a test, bundled and served without the site. */
 export interface BrowserLab {
+  /** The page of the running test. */
   readonly page: Page;
-  /** The page's requests to other origins. There should be none. */
-  readonly foreignRequests: readonly string[];
-  readonly errors: readonly string[];
-  close(): Promise<void>;
 }
 
 export interface BrowserLabOptions {
@@ -34,7 +31,53 @@ const zstdModule = new URL(
 );
 const sourceFolder = fileURLToPath(new URL('../..', import.meta.url));
 
-export async function openBrowserLab(options: BrowserLabOptions): Promise<BrowserLab> {
+/**
+ * Gives each test of a suite new machines on a page of its own, bundled and served without the
+ * site. A test fails if its page logs an error or sends a request to another origin.
+ */
+export function useBrowserLab(options: BrowserLabOptions): BrowserLab {
+  let browser: Browser;
+  let origin: string;
+  let page: Page;
+  let problems: readonly string[];
+  beforeAll(async () => {
+    const server = await serve(options);
+    const { port } = server.address() as AddressInfo;
+    origin = `http://${options.isInsecure ? 'lab.test' : '127.0.0.1'}:${port}`;
+    browser = await launchChromium();
+    return () => browser.close().finally(() => server.close());
+  });
+  beforeEach(async ({ onTestFinished }) => {
+    page = await browser.newPage();
+    onTestFinished(() => page.close());
+    problems = watchProblems(page, origin);
+    await page.goto(`${origin}/`);
+    await page.evaluate('bootTestLab()');
+  });
+  afterEach(() => {
+    expect.soft(problems).toEqual([]);
+  });
+  return {
+    get page() {
+      return page;
+    },
+  };
+}
+
+function watchProblems(page: Page, origin: string): readonly string[] {
+  const problems: string[] = [];
+  page.on('request', (request) => {
+    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(origin))
+      problems.push(`a request to ${request.url()}`);
+  });
+  page.on('pageerror', (error) => problems.push(error.stack ?? error.message));
+  page.on('console', (message) => {
+    if (message.type() === 'error') problems.push(message.text());
+  });
+  return problems;
+}
+
+async function serve(options: BrowserLabOptions): Promise<Server> {
   const files = await bundle(options);
   const server = createServer((request, response) => {
     const path = request.url ?? '/';
@@ -60,26 +103,7 @@ export async function openBrowserLab(options: BrowserLabOptions): Promise<Browse
     }
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  const origin = `http://${options.isInsecure ? 'lab.test' : '127.0.0.1'}:${port}`;
-  const browser = await launchChromium();
-  const page = await browser.newPage();
-  const foreignRequests: string[] = [];
-  const errors: string[] = [];
-  page.on('request', (request) => {
-    if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(origin))
-      foreignRequests.push(request.url());
-  });
-  page.on('pageerror', (error) => errors.push(error.stack ?? error.message));
-  page.on('console', (message) => {
-    if (message.type() === 'error') errors.push(message.text());
-  });
-  await page.goto(`${origin}/`);
-  const close = async () => {
-    await browser.close();
-    await new Promise((resolve) => server.close(resolve));
-  };
-  return { page, foreignRequests, errors, close };
+  return server;
 }
 
 async function bundle(options: BrowserLabOptions): Promise<ReadonlyMap<string, Uint8Array>> {

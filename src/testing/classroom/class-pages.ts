@@ -98,5 +98,5 @@ export async function expectInView(target: Locator): Promise<void> {
       );
     });
   // The page may be replacing the element just now.
-  await expect.poll(isOnTop, { message: `${target} is in view`, timeout: 10_000 }).toBe(true);
+  await expect.poll(isOnTop, { message: `${target} is in view` }).toBe(true);
 }
