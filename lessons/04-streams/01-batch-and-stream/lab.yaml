@@ -44,7 +44,6 @@ steps:
     solution:
       - pkill -f Visits.ts; node ~/visits/Visits.ts > ~/visits/output.txt 2>&1 &
       - echo dan,/home | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic visits --property parse.key=true --property key.separator=,
-      - sleep 4
   task:
     show: [editor, producer, program]
     checks:
@@ -68,7 +67,7 @@ steps:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic busy-visitors
       - "sed -i \"s/^const streams = /visits.groupByKey().count().toStream().mapValues((count) => count + ' pages').to('busy-visitors');\\n\\nconst streams = /; s/'application.id': 'visits'/'application.id': 'visits-$(date +%s)'/\" ~/visits/Visits.ts"
       - pkill -f Visits.ts; node ~/visits/Visits.ts > ~/visits/output.txt 2>&1 &
-      - sleep 5
+      - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic busy-visitors --partition 0 --offset earliest --max-messages 1
     undo:
       - pkill -f Visits.ts && sleep 1; true
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic busy-visitors

@@ -27,7 +27,6 @@ steps:
     solution:
       - pkill -f WordCount; node ~/wordcount/WordCount.ts > ~/wordcount/output.txt 2>&1 &
       - echo 'Hello Kafka, hello streams' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
-      - sleep 4
   empty-word:
     show: [editor, producer, consumer, program]
     checks:
@@ -81,7 +80,7 @@ steps:
       - "sed -i \"s/  \\.to('outputTopic'.*/  .mapValues((count) => count + ' times')\\n  .to('countsAsText', Produced.with(Serdes.String(), Serdes.String()));/; s/^  'default.value.serde'.*/&\\n  'statestore.cache.max.bytes': 0,/\" ~/wordcount/WordCount.ts"
       - pkill -f WordCount; node ~/wordcount/WordCount.ts > ~/wordcount/output.txt 2>&1 &
       - echo 'numbers are bytes too' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
-      - sleep 4
+      - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic countsAsText --partition 0 --offset earliest --max-messages 1
   strange:
     show: [program, producer]
     checks:
@@ -93,7 +92,6 @@ steps:
         withinMs: 15000
     solution:
       - echo NOTHING | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic --property null.marker=NOTHING
-      - sleep 4
   incident:
     show: [editor, program, producer]
     checks:
@@ -111,7 +109,7 @@ steps:
       - sed -i "s/=> line\.toLowerCase()/=> (line ?? '').toLowerCase()/" ~/wordcount/WordCount.ts
       - pkill -f WordCount; node ~/wordcount/WordCount.ts > ~/wordcount/output.txt 2>&1 &
       - echo 'the program has recovered' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
-      - sleep 6
+      - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic countsAsText --partition 0 --offset earliest --max-messages 1
     undo:
       - pkill -f WordCount && sleep 1; true
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic countsAsText

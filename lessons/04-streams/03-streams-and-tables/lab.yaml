@@ -19,7 +19,6 @@ steps:
     solution:
       - pkill -f Customers.ts; node ~/customers/Customers.ts > ~/customers/output.txt 2>&1 &
       - printf 'ann,paris\nbob,paris\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic customers --property parse.key=true --property key.separator=,
-      - sleep 4
   move:
     show: ['table:customers', producer, consumer]
     checks:
@@ -29,7 +28,6 @@ steps:
         contents: {topic: city-customers, lastOf: paris, match: '\t1 customers$'}
     solution:
       - echo ann,rome | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic customers --property parse.key=true --property key.separator=,
-      - sleep 2
   join:
     show: [producer, topology]
     checks:
@@ -37,7 +35,6 @@ steps:
         contents: {topic: deliveries, match: '^ann\tshoes to rome$'}
     solution:
       - echo ann,shoes | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic orders --property parse.key=true --property key.separator=,
-      - sleep 2
   task:
     show: ['table:customers', producer, consumer]
     checks:
@@ -49,7 +46,6 @@ steps:
         withinMs: 2000
     solution:
       - echo bob,GONE | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic customers --property parse.key=true --property key.separator=, --property null.marker=GONE
-      - sleep 2
     undo:
       - echo bob,paris | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic customers --property parse.key=true --property key.separator=,
       - sleep 2

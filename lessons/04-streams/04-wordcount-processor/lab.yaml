@@ -17,7 +17,6 @@ steps:
     solution:
       - pkill -f WordCount; node ~/wordcount/WordCountProcessor.ts > ~/wordcount/output.txt 2>&1 &
       - echo 'Hello Kafka' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
-      - sleep 4
   clock:
     show: [editor, producer, consumer, program]
     checks:
@@ -47,7 +46,7 @@ steps:
       - "sed -i \"s/new Record(key, value, time)/new Record(key, value + ' times', time)/; s/^  \\.addSink(.*/  .addSink('sink', 'reportTopic', 'count');/; s/string, number> {/string, string> {/; s/ProcessorContext<string, number>/ProcessorContext<string, string>/\" ~/wordcount/WordCountProcessor.ts"
       - pkill -f WordCount; node ~/wordcount/WordCountProcessor.ts > ~/wordcount/output.txt 2>&1 &
       - echo 'text goes in and text comes out' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
-      - sleep 6
+      - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic reportTopic --partition 0 --offset earliest --max-messages 1
   close:
     show: [program]
     checks:
@@ -57,7 +56,6 @@ steps:
         withinMs: 12000
     solution:
       - pkill -INT -f WordCount
-      - sleep 2
   task:
     show: [editor, producer, program]
     checks:
@@ -79,7 +77,7 @@ steps:
       - "sed -i \"s/  context.forward(/  if (3 <= value) context.forward(/; s/'reportTopic'/'frequent'/\" ~/wordcount/WordCountProcessor.ts"
       - pkill -f WordCount; node ~/wordcount/WordCountProcessor.ts > ~/wordcount/output.txt 2>&1 &
       - echo 'again and again and again' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
-      - sleep 6
+      - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic frequent --partition 0 --offset earliest --max-messages 1
     undo:
       - pkill -f WordCount && sleep 1; true
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic frequent

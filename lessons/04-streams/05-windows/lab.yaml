@@ -20,7 +20,6 @@ steps:
     solution:
       - pkill -f Sales.ts; node ~/sales/Sales.ts > ~/sales/output.txt 2>&1 &
       - printf '10:00:10 tea\n10:00:50 tea\n10:01:05 tea\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
-      - sleep 4
   late:
     show: ['windows:sales', producer, program, consumer]
     checks:
@@ -74,7 +73,7 @@ steps:
       - pkill -f Sales.ts; sleep 1; node ~/sales/Sales.ts > ~/sales/output.txt 2>&1 &
       # Earlier attempts have closed their windows, so these sales come in the next hour.
       - h=$(kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic sales --from-beginning --timeout-ms 3000 2> /dev/null | awk -F ':' 'BEGIN {h = 10} h < $1 + 0 {h = $1 + 0} END {print h + 1}'); printf '%s cake\n' $h:00:01 $h:00:02 $h:00:03 $h:30:00 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
-      - sleep 5
+      - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic receipts --partition 0 --offset earliest --max-messages 1
     undo:
       - pkill -f Sales.ts && sleep 1; true
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic receipts

@@ -18,7 +18,6 @@ steps:
     solution:
       - &restart pkill -f Checkout.ts; sleep 1; node ~/checkout/Checkout.ts > ~/checkout/output.txt 2>&1 &
       - printf 'o1,10:00:00 ann 30\no2,10:01:00 bob 20\no3,10:02:00 ann 50\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic orders --property parse.key=true --property key.separator=,
-      - sleep 4
   join:
     show: [editor, producer, consumer]
     checks:
@@ -30,7 +29,6 @@ steps:
         withinMs: 5000
     solution:
       - printf 'o1,10:05:00\no1,10:06:00\no2,10:40:00\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic payments --property parse.key=true --property key.separator=,
-      - sleep 2
   partitions:
     show: [editor, program, producer]
     checks:

@@ -44,9 +44,8 @@ steps:
     solution:
       - run: node ~/counter/Counter.ts > ~/counter/output.txt 2>&1 &
         machine: worker2
-      - sleep 5
+      - until [ $(kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group counter --members | grep -c '^counter') -ge 2 ]; do sleep 1; done
       - printf 'green\nyellow\nblack\nwhite\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic colours
-      - sleep 3
   task:
     show: [editor, producer, program]
     checks:
@@ -64,7 +63,6 @@ steps:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic recounted --partitions 2
       - "sed \"s/'application.id': .*/'application.id': 'counter-$(date +%s)',/; s/\\.to(.*/.to('recounted');/\" ~/counter/Counter.ts > ~/counter/Again.ts"
       - node ~/counter/Again.ts > ~/counter/again.txt 2>&1 &
-      - sleep 6
     undo:
       - pkill -f Again.ts && sleep 1; true
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic recounted

@@ -18,7 +18,6 @@ steps:
     solution:
       - pkill -f Payments.ts; node ~/payments/Payments.ts > ~/payments/output.txt 2>&1 &
       - echo ann,10 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic payments --property parse.key=true --property key.separator=,
-      - sleep 4
   crash:
     show: [producer, consumer, program]
     checks:
@@ -47,7 +46,7 @@ steps:
       - pkill -f Payments.ts; sleep 1; node ~/payments/Payments.ts > ~/payments/output.txt 2>&1 &
       - sleep 5; printf 'bob,10\nbob,10\nbob,10\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic payments --property parse.key=true --property key.separator=,; sleep 1; pkill -9 -f Payments.ts
       - node ~/payments/Payments.ts > ~/payments/output.txt 2>&1 &
-      - run: sleep 30
+      - until kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic balances --partition 0 --offset earliest --timeout-ms 2000 --isolation-level read_committed --property print.key=true 2> /dev/null | grep ^bob; do sleep 2; done
   task:
     show: ['transactions:balances', producer, consumer]
     checks:

@@ -22,7 +22,6 @@ steps:
     solution:
       - pkill -f Export.ts; node ~/export/Export.ts > ~/export/output.txt 2>&1 &
       - echo 'to be or not to be' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sentences
-      - sleep 4
   task:
     show: [editor, producer, program]
     checks:
@@ -50,7 +49,7 @@ steps:
       - "sed -i \"s/^builder$/const counts = builder/; s/^  \\.to('word-counts');/;\\ncounts.to('word-counts');\\ncounts.filter((word) => 5 <= word.length).to('long-words');/\" ~/export/Export.ts"
       - pkill -f Export.ts; sleep 1; node ~/export/Export.ts > ~/export/output.txt 2>&1 &
       - echo 'an elephant is not an ant' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sentences
-      - sleep 5
+      - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic long-words --partition 0 --offset earliest --max-messages 1
     undo:
       - pkill -f Export.ts && sleep 1; true
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic long-words

@@ -202,7 +202,6 @@ steps:
     solution:
       - run: kafka-producer-perf-test.sh --topic orders --num-records 30000 --payload-file ~/shop/orders.txt --throughput 1500 --producer-props bootstrap.servers=worker1:9092,worker2:9092,worker3:9092 acks=all & sleep 6; lab kill worker2; sleep 12; lab start worker2; wait %1
         timeoutMs: 180000
-      - run: sleep 10
     ways:
       right:
         - - kafka-producer-perf-test.sh --topic orders --num-records 30000 --payload-file ~/shop/orders.txt --throughput 2000 --producer-props bootstrap.servers=worker1:9092,worker2:9092,worker3:9092 acks=all & sleep 4; lab stop worker3; sleep 3; lab start worker3; wait %1
