@@ -11,30 +11,87 @@ const untilItHappens = { expect: { poll: { interval: 1, timeout: 50_000 } } };
 /** Each look costs a round trip to a browser or a process, so the looks are further apart. */
 const untilItHappensOutside = { expect: { poll: { interval: 50, timeout: 50_000 } } };
 
-/** Real clients against the real bundles in sandboxes/, real processes, real disks. */
-const withProcesses = { testTimeout: 120_000, hookTimeout: 60_000, ...untilItHappensOutside, ...noBenchmarks };
+/** Projects with another number of workers must be in another group. The groups run in turn. */
+const twoAtOnce = { maxWorkers: 2, sequence: { groupOrder: 1 } };
+const oneAtOnce = { fileParallelism: false, sequence: { groupOrder: 2 } };
 
-/** Real Chromium against the built site in dist/. */
-const inChromium = {
+/** Real clients against the real bundles in sandboxes/, real processes, real disks. */
+const withProcesses = {
   testTimeout: 180_000,
   hookTimeout: 120_000,
-  fileParallelism: false,
-  // Vitest wants projects with another number of workers to run after the others.
-  sequence: { groupOrder: 2 },
-  setupFiles: ['src/testing/setup/failure-evidence.ts'],
   ...untilItHappensOutside,
   ...noBenchmarks,
 };
 
-/** The tests with processes that need nothing but Node. */
-const clients = ['src/**/{kafkajs,platformatic,word-count,streams-manual,kill-nine}.interop.test.ts'];
+/** Real Chromium against the built site in dist/. */
+const inChromium = {
+  testTimeout: 300_000,
+  hookTimeout: 120_000,
+  setupFiles: ['src/testing/setup/browser-tests.ts'],
+  ...untilItHappensOutside,
+  ...noBenchmarks,
+};
 
-/** The browser tests that play long parts of lessons. They would take `npm test` beyond ten minutes. */
-const journeys = [
-  'src/site/e2e/{accessibility,dev-server,disk,efak,instructors-guide,keep-lab,keyboard}.e2e.test.ts',
-  'src/site/e2e/{checklist,kraft-lessons,panels,playground,programs,shared-link,zookeeper}.e2e.test.ts',
-  'src/site/e2e/{assignments,classroom,drills,lti,runtimes,term}.e2e.test.ts',
-];
+const interop = (...names: readonly string[]) =>
+  names.map((name) => `src/**/${name}.interop.test.ts`);
+const e2e = (...names: readonly string[]) =>
+  names.map((name) => `src/site/e2e/${name}.e2e.test.ts`);
+
+/** They need nothing but Node. */
+const clients = interop('kafkajs', 'platformatic', 'word-count', 'streams-manual', 'kill-nine');
+
+/** They run no cluster whose sessions could expire while a JVM starts beside it. */
+const withoutSessions = interop(
+  'actions',
+  'avro',
+  'caddy',
+  'efak-connect',
+  'efak-prometheus',
+  'efak-registry',
+  'java-streams',
+  'java-surface',
+  'java-tools',
+  'lti',
+  'mariadb',
+  'same-disk',
+  'security',
+  'transactions-on-disk',
+);
+
+/** They run on Apache Kafka what a recording or a lesson's solution guards on ours. */
+const comparisons = interop(
+  'same-answers',
+  'same-decisions',
+  'same-as-java',
+  'generated',
+  'basics-programs',
+  'lesson-programs',
+  'flink',
+);
+
+const longKills = interop(
+  'copy-transactions',
+  'efak-kills',
+  'interrupted-benchmark',
+  'kill-classrooms',
+  'kill-instances',
+);
+
+/** The browser tests of `npm test`. They have about a minute. */
+const firstSteps = e2e('lab', 'newcomer', 'earlier-releases', 'blocked-storage');
+
+/** They take both cores, depend on what a page can do in a second, or may build the site again. */
+const heavyJourneys = e2e(
+  'checklist',
+  'classroom',
+  'dev-server',
+  'disk',
+  'drawings',
+  'instructors-guide',
+  'page',
+  'panels',
+  'programs',
+);
 
 const projects = {
   unit: {
@@ -49,24 +106,31 @@ const projects = {
     ...allCores,
     ...untilItHappens,
   },
-  clients: { ...withProcesses, ...allCores, include: clients },
-  interop: {
+  clients: { ...withProcesses, ...twoAtOnce, include: clients },
+  interop: { ...withProcesses, ...twoAtOnce, include: withoutSessions },
+  'interop-alone': {
     ...withProcesses,
-    include: ['src/**/*.interop.test.ts'],
-    exclude: clients,
-    // A JVM that starts takes both cores, and the sessions of a cluster beside it would expire.
-    fileParallelism: false,
-    sequence: { groupOrder: 1 },
+    ...oneAtOnce,
+    include: interop('*'),
+    exclude: [...clients, ...withoutSessions, ...comparisons, ...longKills],
   },
-  e2e: { ...inChromium, include: ['src/**/*.e2e.test.ts'], exclude: journeys },
-  journeys: { ...inChromium, include: journeys },
+  comparisons: { ...withProcesses, ...oneAtOnce, include: comparisons },
+  kills: { ...withProcesses, ...oneAtOnce, include: longKills },
+  e2e: { ...inChromium, ...twoAtOnce, include: firstSteps },
+  journeys: {
+    ...inChromium,
+    ...twoAtOnce,
+    include: ['src/**/*.e2e.test.ts'],
+    exclude: [...firstSteps, ...heavyJourneys],
+  },
+  'journeys-alone': { ...inChromium, ...oneAtOnce, include: heavyJourneys },
   // The package as users install it. Needs npm's registry.
   install: {
     ...inChromium,
+    ...oneAtOnce,
     include: ['src/**/*.install.test.ts'],
     testTimeout: 900_000,
     hookTimeout: 900_000,
-    sequence: { groupOrder: 3 },
   },
 };
 

@@ -1,6 +1,6 @@
-// `npm test` installs, finds a browser, builds, and runs the checks and the tests that need only Node
-// and Chromium. `npm run test:all` runs every suite. `npm test -- unit e2e` runs the named ones.
-// The last line has the totals. With `--no-skips`, a skipped test fails the run.
+// `npm test` installs, builds, and runs the quick suites. `npm test -- unit e2e` runs the named ones,
+// `npm test -- ci` those that CI adds, and `npm run test:all` every suite. A failed suite does not
+// stop the others. The last line has the totals. With `--no-skips`, a skipped test fails its suite.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -11,87 +11,147 @@ import {
   fail,
   installIfNeeded,
   root,
-  run,
 } from './lib.mjs';
 
+/** @typedef {{ isOk: boolean, passed?: number, failed?: number, skipped?: number }} Outcome */
+
+const lessonsCheck = 'scripts/lessons/lessons-check.mjs';
+/** A lesson mostly waits, so three share two cores. */
+const sideBySide = '--jobs=3';
+
+/** Each suite, after what it needs: the built `programs`, the `site`, `chromium`, Apache Kafka's `jars`. */
+const suites = {
+  check: { needs: ['programs'], run: () => script('scripts/check.mjs') },
+  unit: { needs: [], run: () => vitest('unit') },
+  clients: { needs: ['programs'], run: () => vitest('clients') },
+  e2e: inChromium(() => vitest('e2e')),
+  solutions: inChromium(() => script(lessonsCheck, sideBySide, '--no-ways', '/en/')),
+  journeys: inChromium(() => vitest('journeys', 'journeys-alone')),
+  drills: { needs: [], run: () => script('scripts/lessons/drills-check.ts') },
+  platform: {
+    needs: ['programs', 'site'],
+    run: () => script('src/testing/conformance/platform-check.ts'),
+  },
+  interop: withJars(() => vitest('interop', 'interop-alone')),
+  install: inChromium(() => vitest('install')),
+  comparisons: withJars(() => vitest('comparisons')),
+  kills: withJars(() => vitest('kills')),
+  lessons: inChromium(() => script(lessonsCheck, sideBySide)),
+  commands: inChromium(() => script(lessonsCheck, '--jobs=2', '--text')),
+  browsers: inChromium(firstLessonEverywhere),
+};
 const quick = ['check', 'unit', 'clients', 'e2e'];
-const all = [...quick, 'interop', 'journeys', 'install', 'lessons'];
+const groups = {
+  ci: ['solutions', 'journeys', 'drills', 'platform', 'interop', 'install'],
+  // `lessons` includes the solutions.
+  all: Object.keys(suites).filter((name) => name !== 'solutions'),
+};
+
 const words = process.argv.slice(2).filter((word) => word !== '--no-skips');
-const suites = words.length === 0 ? quick : words.flatMap((word) => (word === 'all' ? all : word));
-const unknown = suites.find((name) => !all.includes(name));
-if (unknown !== undefined) fail(`There is no suite '${unknown}', only ${all.join(', ')} and all.`);
-const has = (...names) => names.some((name) => suites.includes(name));
-const node = (...args) => run(bundledNode(), args);
+const names = words.length === 0 ? quick : words.flatMap((word) => groups[word] ?? word);
+const unknown = names.find((name) => !Object.hasOwn(suites, name));
+if (unknown !== undefined)
+  fail(`There is no suite '${unknown}', only ${Object.keys({ ...suites, ...groups }).join(', ')}.`);
 
 installIfNeeded();
-if (suites.some((name) => name !== 'unit')) buildSandboxesIfNeeded();
-if (has('check')) node('scripts/check.mjs');
-if (has('e2e', 'journeys', 'install', 'lessons')) {
-  node('scripts/require-chromium.ts');
-  buildSiteIfNeeded();
-}
-if (has('interop')) node('scripts/fetch-apache-kafka.ts');
-if (has('lessons')) node('scripts/lessons/lessons-check.mjs');
-const projects = suites.filter((name) => name !== 'check' && name !== 'lessons');
-if (projects.length === 0) process.exit(0);
+const chromiumAdvice = names.some((name) => needs(name, 'chromium')) ? whyNoChromium() : undefined;
+const canRun = (name) => chromiumAdvice === undefined || !needs(name, 'chromium');
+const isNeeded = (what) => names.some((name) => canRun(name) && needs(name, what));
+if (isNeeded('programs')) buildSandboxesIfNeeded();
+if (isNeeded('site')) buildSiteIfNeeded();
+if (isNeeded('jars') && !script('scripts/fetch-apache-kafka.ts').isOk) process.exit(1);
+if (process.env.TEST_SEED) console.log(`TEST_SEED=${process.env.TEST_SEED}`);
+const results = [...new Set(names)].map(runSuite);
+printSummary();
+process.exit(results.every(({ isOk }) => isOk) ? 0 : 1);
 
-const report = join(root, '.cache', 'test-report.json');
-mkdirSync(join(root, '.cache'), { recursive: true });
-rmSync(report, { force: true });
-const result = spawnSync(
-  bundledNode(),
-  [
+function needs(name, what) {
+  return suites[name].needs.includes(what);
+}
+
+function inChromium(run) {
+  return { needs: ['programs', 'site', 'chromium'], run };
+}
+
+function withJars(run) {
+  return { needs: ['programs', 'jars'], run };
+}
+
+function whyNoChromium() {
+  const options = { cwd: root, encoding: 'utf8' };
+  const { status, stderr } = spawnSync(bundledNode(), ['scripts/require-chromium.ts'], options);
+  return status === 0 ? undefined : stderr.trim();
+}
+
+function runSuite(name) {
+  if (!canRun(name))
+    return { isOk: false, line: `FAIL ${name}: needs Chromium` };
+  console.log(`\n── ${name}`);
+  const startedAtMs = performance.now();
+  const outcome = suites[name].run();
+  const seconds = Math.round((performance.now() - startedAtMs) / 1000);
+  const line = `${outcome.isOk ? 'ok  ' : 'FAIL'} ${name}: ${seconds} s`;
+  console.log(line);
+  return { ...outcome, line };
+}
+
+/** @returns {Outcome} */
+function script(...args) {
+  const { status, signal } = spawnSync(bundledNode(), args, { cwd: root, stdio: 'inherit' });
+  if (signal === 'SIGINT') process.exit(130);
+  return { isOk: status === 0 };
+}
+
+/** @returns {Outcome} */
+function firstLessonEverywhere() {
+  const outcomes = ['--plain-http', '--webkit', '--firefox', '--webcontainer'].map((place) =>
+    script(lessonsCheck, '--no-ways', place, '/zh/00-start/01-first-message/'),
+  );
+  return { isOk: outcomes.every(({ isOk }) => isOk) };
+}
+
+/** @returns {Outcome} */
+function vitest(...projects) {
+  const path = join(root, '.cache', `test-report-${projects[0]}.json`);
+  mkdirSync(join(root, '.cache'), { recursive: true });
+  rmSync(path, { force: true });
+  const { isOk } = script(
     'node_modules/vitest/vitest.mjs',
     'run',
     '--reporter=default',
     '--reporter=json',
-    `--outputFile.json=${report}`,
+    `--outputFile.json=${path}`,
     ...projects.flatMap((name) => ['--project', name]),
-  ],
-  { cwd: root, stdio: 'inherit' },
-);
-process.exit(summarize(result.status ?? 1));
-
-/** Prints where the time went, and the last line. Returns the exit status. */
-function summarize(status) {
-  const totals = readReport();
-  if (totals === undefined) fail('0 passed, 1 failed, 0 skipped');
-  printDurations(totals.testResults);
-  const counts = countsOf(totals);
-  const failed = status !== 0 && counts.failed === 0 ? 1 : counts.failed;
-  console.log(`${counts.passed} passed, ${failed} failed, ${counts.skipped} skipped`);
-  const hasSkips = 0 < counts.skipped && process.argv.includes('--no-skips');
-  return failed === 0 && !hasSkips ? 0 : 1;
+  );
+  const report = readReport(path);
+  if (report === undefined) return { isOk: false };
+  printSlowest(report.testResults);
+  const skipped = report.numPendingTests + report.numTodoTests;
+  const hasSkips = 0 < skipped && process.argv.includes('--no-skips');
+  const { numPassedTests: passed, numFailedTests: failed } = report;
+  return { isOk: isOk && !hasSkips, passed, failed, skipped };
 }
 
-function readReport() {
+function readReport(path) {
   try {
-    return JSON.parse(readFileSync(report, 'utf8'));
+    return JSON.parse(readFileSync(path, 'utf8'));
   } catch {
     return undefined;
   }
 }
 
-function countsOf(totals) {
-  return {
-    passed: totals.numPassedTests,
-    failed: totals.numFailedTests,
-    skipped: totals.numPendingTests + totals.numTodoTests,
-  };
+function printSlowest(files) {
+  const timed = files.map(({ name, startTime, endTime }) => ({ name, ms: endTime - startTime }));
+  for (const { name, ms } of timed.sort((a, b) => b.ms - a.ms).slice(0, 5))
+    console.log(`${String(Math.round(ms / 1000)).padStart(6)} s  ${relative(root, name)}`);
 }
 
-/** Prints the sum of the test files' durations for each project, and its slowest files. */
-function printDurations(files) {
-  const timed = files.map(({ name, startTime, endTime }) => ({
-    name: relative(root, name),
-    project: /\.(interop|e2e|install)\.test\./.exec(name)?.[1] ?? 'unit',
-    seconds: Math.round((endTime - startTime) / 1000),
-  }));
-  for (const project of new Set(timed.map((file) => file.project))) {
-    const own = timed.filter((file) => file.project === project);
-    const sum = own.reduce((total, { seconds }) => total + seconds, 0);
-    const slowest = own.sort((a, b) => b.seconds - a.seconds).slice(0, 3);
-    const names = slowest.map(({ name, seconds }) => `${name} ${seconds} s`).join(', ');
-    console.log(`${project}: ${sum} s in ${own.length} files. Slowest: ${names}`);
-  }
+function printSummary() {
+  console.log(`\n${results.map(({ line }) => line).join('\n')}`);
+  if (chromiumAdvice !== undefined) console.log(chromiumAdvice);
+  const sum = (countOf) => results.reduce((total, result) => total + countOf(result), 0);
+  // A suite that is a script, or that has failed outside its tests, counts as one test.
+  const passed = sum((result) => result.passed ?? Number(result.isOk));
+  const failed = sum((result) => result.failed || Number(!result.isOk));
+  console.log(`${passed} passed, ${failed} failed, ${sum(({ skipped = 0 }) => skipped)} skipped`);
 }

@@ -1,17 +1,35 @@
 name: Test
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 90 || 300 }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 20
-      - run: bash .ci/run
+      - if: github.event_name == 'push' || github.event_name == 'pull_request'
+        run: bash .ci/run
+      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        name: Every suite, with a new seed
+        run: bash .ci/run all
+        env:
+          TEST_SEED: ${{ github.run_number }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failures
+          path: .cache/failures
+          include-hidden-files: true
+          if-no-files-found: ignore
   platforms:
     strategy:
       fail-fast: false

@@ -9,17 +9,20 @@
 // security policy of a class. `--webkit` uses WebKitGTK. `--plain-http` opens the site as a class's
 // learners do, in an ordinary profile. `--webcontainer` runs the labs on a stand-in for that service.
 // `--layout` measures each step's panes after the lesson. `--phone` taps through it at 390 px.
+// `--jobs=N` checks N lessons side by side. Only one of them writes at full speed.
 
 import { proveStep } from '../../src/integration/prove-step.ts';
 import { findLabFile } from '../../src/integration/prove-ways.ts';
 import { createSiteServer } from '../../src/server/site-server.ts';
 import { problemsOf } from '../../src/testing/browser/axe-problems.ts';
+import { saveEvidence, startTrace } from '../../src/testing/browser/evidence.ts';
 import { doWithInterruptions, terminalEnds } from '../../src/testing/browser/interrupted-lesson.ts';
 import { buildSandboxesIfNeeded, buildSiteIfNeeded, fail, root, run } from '../lib.mjs';
 import { doClumsily } from './clumsy-learner.mjs';
 import { launchBrowser } from './lesson-browser.mjs';
 import { desktop, takePictures } from './lesson-pictures.mjs';
 import { readStep } from './lesson-reader.mjs';
+import { LessonReport } from './lesson-report.mjs';
 import { phone, tapStep } from './phone-learner.mjs';
 import { measureSteps } from './step-layout.mjs';
 
@@ -36,12 +39,14 @@ const classServers = process.argv.includes('--class') ? () => [] : undefined;
 const clumsy = process.argv.find((flag) => flag.split('=')[0] === '--clumsy');
 const seed = clumsy && (clumsy.split('=')[1] ?? String(Math.floor(Math.random() * 1e6)));
 const hasWays = !process.argv.includes('--no-ways') && !isText && !hasPictures;
+const jobs = Number(process.argv.find((flag) => flag.startsWith('--jobs='))?.split('=')[1] ?? 1);
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 
 const ofChromium = process.argv.find((flag) =>
-  /^--(text|clumsy|screenshots|plain-http|webcontainer|layout|phone)/.test(flag),
+  /^--(text|clumsy|screenshots|plain-http|webcontainer|layout|phone|jobs)/.test(flag),
 );
 if (!isChromium && ofChromium !== undefined) fail(`${ofChromium} needs Chromium.`);
+if (!Number.isInteger(jobs) || jobs < 1) fail('--jobs takes a whole number from 1.');
 if (isChromium) run(process.execPath, ['scripts/require-chromium.ts']);
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();
@@ -59,86 +64,106 @@ const chosen = lessons.filter(({ url }) => words.every((word) => url.includes(wo
 if (chosen.length === 0) fail(`No lesson's URL contains ${words.join(' and ')}.`);
 
 if (clumsy) console.log(`Repeat these slips with --clumsy=${seed}`);
-let passed = 0;
-let failed = 0;
-for (const lesson of chosen) await (isLeft ? leaveLesson(lesson) : checkLesson(lesson));
+const totals = { passed: 0, failed: 0 };
+const floods = chosen.filter((lesson) => 1 < jobs && writesAtFullSpeed(lesson));
+// All jobs take from this iterator.
+const waiting = chosen.filter((lesson) => !floods.includes(lesson)).values();
+await Promise.all([
+  checkEach(floods).then(() => checkEach(waiting)),
+  ...Array.from({ length: jobs - 1 }, () => checkEach(waiting)),
+]);
 await browser.close();
 server.close();
-console.log(`${passed} steps passed, ${failed} failed`);
-process.exit(failed === 0 ? 0 : 1);
+console.log(`${totals.passed} steps passed, ${totals.failed} failed`);
+process.exit(totals.failed === 0 ? 0 : 1);
+
+/** Other lessons mostly wait. */
+function writesAtFullSpeed({ id }) {
+  const { steps } = findLabFile(id, [root]);
+  const solutions = Object.values(steps).map(({ solution }) => solution);
+  return JSON.stringify(solutions).includes('--throughput -1');
+}
+
+async function checkEach(lessons) {
+  for (const lesson of lessons) {
+    const report = new LessonReport(lesson.url, { isLive: jobs === 1 });
+    await (isLeft ? leaveLesson(lesson, report) : checkLesson(lesson, report));
+    report.end();
+    totals.passed += report.passed;
+    totals.failed += report.failed;
+  }
+}
 
 /** Checks a lesson in its own browser profile. */
-async function checkLesson(lesson) {
-  console.log(lesson.url);
+async function checkLesson(lesson, report) {
   const context = await browser.newContext({
     locale: 'en-US',
     ...(isPhone ? phone : { viewport: desktop }),
   });
+  if (isChromium) await startTrace(context);
   const page = await context.newPage();
   const errors = [];
   if (isChromium) page.on('pageerror', (error) => errors.push(error.message));
   try {
-    await page.goto(origin + lesson.url);
-    const startMs = await page.evaluate(
-      '(async (from) => { await lab.start(); return performance.now() - from; })(performance.now())',
-    );
-    if ((await page.evaluate('lab.provider')) !== runtime) {
-      throw new Error(await page.evaluate('document.querySelector(".lab-note").textContent'));
-    }
-    console.log(`  lab started in ${Math.round(startMs)} ms`);
+    report.print(`  lab started in ${Math.round(await startLab(page, lesson))} ms`);
     let startedAtMs = performance.now();
-    const proofs = clumsy ? doClumsily(page, lesson, seed) : proveSteps(page, lesson);
+    const proofs = clumsy ? doClumsily(page, lesson, seed) : proveSteps(page, lesson, report);
     for await (const { name, problem } of proofs) {
-      report(name, { problem, durationMs: performance.now() - startedAtMs });
-      if (problem !== undefined) console.log(await terminalEnds(page));
+      report.add(name, { problem, durationMs: performance.now() - startedAtMs });
+      if (problem !== undefined) report.print(await terminalEnds(page));
       startedAtMs = performance.now();
     }
-    if (hasLayout) for await (const proof of measureSteps(page, lesson)) report(proof.name, proof);
-    for (const error of errors) report('page', { problem: `uncaught: ${error}` });
+    if (hasLayout)
+      for await (const proof of measureSteps(page, lesson)) report.add(proof.name, proof);
+    for (const error of errors) report.add('page', { problem: `uncaught: ${error}` });
   } catch (error) {
-    report('lesson', { problem: error.message });
+    report.add('lesson', { problem: error.message });
   } finally {
+    if (isChromium && 0 < report.failed)
+      report.print(`  Trace and screenshots: ${await saveEvidence(lesson.url, [context])}`);
     await context.close();
   }
 }
 
+/** Returns how long the start took. */
+async function startLab(page, lesson) {
+  await page.goto(origin + lesson.url);
+  const startMs = await page.evaluate(
+    '(async (from) => { await lab.start(); return performance.now() - from; })(performance.now())',
+  );
+  if ((await page.evaluate('lab.provider')) !== runtime) {
+    throw new Error(await page.evaluate('document.querySelector(".lab-note").textContent'));
+  }
+  return startMs;
+}
+
 /** Does all steps of a lesson, and leaves its page between them. */
-async function leaveLesson(lesson) {
+async function leaveLesson(lesson, report) {
   const context = await browser.newContext();
   const startedAtMs = performance.now();
   const ended = await doWithInterruptions(context, origin, lesson).catch((error) => error);
   const problem = ended?.message;
-  report(lesson.url, { problem, durationMs: performance.now() - startedAtMs });
+  report.add(lesson.url, { problem, durationMs: performance.now() - startedAtMs });
   await context.close();
 }
 
-async function* proveSteps(page, lesson) {
+async function* proveSteps(page, lesson, report) {
   const isFirstLanguage = chosen.find(({ id }) => id === lesson.id) === lesson;
   const lab = hasWays && isFirstLanguage ? findLabFile(lesson.id, [root]) : undefined;
   const read = (_page, stepId) => readStep(page, lesson.id, stepId);
   const solve = (isText && read) || (isPhone && tapStep) || undefined;
   for (const [at, step] of lesson.steps.entries()) {
     yield* proveStep(page, step, { solve, lab });
-    if (hasPictures) await pictureStep(page, lesson, at);
+    if (hasPictures) await pictureStep(page, lesson, at, report);
   }
 }
 
 /** Takes light pictures in the middle of a lesson, and dark ones at its end. Runs axe on both. */
-async function pictureStep(page, lesson, at) {
+async function pictureStep(page, lesson, at, report) {
   const last = lesson.steps.length - 1;
   if (at !== last && at !== Math.floor(last / 2)) return;
   await takePictures(page, lesson, lesson.steps[at].id, at === last ? 'dark' : 'light').catch(
-    (error) => report('pictures', { problem: error.message }),
+    (error) => report.add('pictures', { problem: error.message }),
   );
-  for (const problem of await problemsOf(page)) report('axe', { problem });
-}
-
-function report(name, { problem, durationMs = 0 }) {
-  if (problem === undefined) {
-    passed += 1;
-    console.log(`  ok    ${name} (${(durationMs / 1000).toFixed(1)} s)`);
-  } else {
-    failed += 1;
-    console.log(`  FAIL  ${name}: ${problem}`);
-  }
+  for (const problem of await problemsOf(page)) report.add('axe', { problem });
 }

@@ -1,7 +1,8 @@
-// A failed browser test leaves a trace and screenshots in .cache/failures/.
+// Around each browser test: a failure leaves a trace and screenshots in .cache/failures/, and the
+// test's profiles are closed, so that their labs take no time from the next test.
 import { basename } from 'node:path';
 import type { BrowserContext } from 'playwright-core';
-import { afterEach } from 'vitest';
+import { afterEach, beforeEach } from 'vitest';
 import { chromiumEvents } from '../browser/chromium.ts';
 import { saveEvidence, startTrace } from '../browser/evidence.ts';
 
@@ -10,7 +11,16 @@ const open = new Set<BrowserContext>();
 chromiumEvents.on('context', (context) => {
   open.add(context);
   context.on('close', () => open.delete(context));
+  // As long as `expect.poll` waits.
+  context.setDefaultTimeout(50_000);
   void startTrace(context);
+});
+
+beforeEach(({ onTestFinished }) => {
+  const ofFile = new Set(open);
+  onTestFinished(async () => {
+    for (const context of open) if (!ofFile.has(context)) await context.close();
+  });
 });
 
 afterEach(async ({ task }) => {
