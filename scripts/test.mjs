@@ -84,8 +84,7 @@ function whyNoChromium() {
 }
 
 function runSuite(name) {
-  if (!canRun(name))
-    return { isOk: false, line: `FAIL ${name}: needs Chromium` };
+  if (!canRun(name)) return { isOk: false, line: `FAIL ${name}: needs Chromium` };
   console.log(`\n── ${name}`);
   const startedAtMs = performance.now();
   const outcome = suites[name].run();
