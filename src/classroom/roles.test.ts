@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import {
+  instructorToken,
   lesson,
   MemoryLog,
   type TestBrowser,
@@ -90,6 +91,8 @@ const fromInstructors: readonly Sample<(typeof instructorTypes)[number]>[] = [
     files: {},
   },
   { type: 'back-up' },
+  { type: 'extend', ...work, dueAtMs: null },
+  { type: 'time-zone', name: 'UTC' },
 ];
 const fromOwner: readonly OwnerMessage[] = [
   { type: 'add-class' },
@@ -99,6 +102,8 @@ const fromOwner: readonly OwnerMessage[] = [
   { type: 'platforms', platforms: [] },
   { type: 'copy-assignment', assignment },
   { type: 'restore-backup', text: '' },
+  { type: 'move-out', learner },
+  { type: 'move-in', text: '' },
 ];
 const learnerRequests: readonly LearnerRequest[] = [
   { type: 'save-files', lesson, base: null, files: {} },
@@ -142,6 +147,7 @@ const roles: Readonly<Record<string, (room: TestRoom) => Promise<TestBrowser>>> 
     return projector;
   },
   instructor: (room) => room.teach(),
+  assistant: (room) => room.assist(),
   owner: (room) => room.own(),
 };
 
@@ -154,6 +160,7 @@ test.each([
   { role: 'learner', forbidden: fromInstructors },
   { role: 'observer', forbidden: [...fromLearners, ...fromInstructors] },
   { role: 'instructor', forbidden: fromLearners },
+  { role: 'assistant', forbidden: fromLearners },
   { role: 'owner', forbidden: [...fromLearners, ...fromInstructors] },
 ])(
   'a connection of a $role is closed when it sends what others may send',
@@ -194,7 +201,9 @@ const requests: Readonly<Record<string, readonly RequestMessage[]>> = {
 test.each(Object.keys(roles))(
   'the requests of other roles store nothing for a %s',
   async (role) => {
-    const others = Object.entries(requests).flatMap(([own, all]) => (own === role ? [] : all));
+    const others = Object.entries(requests).flatMap(([own, all]) =>
+      own === role.replace('assistant', 'instructor') ? [] : all,
+    );
     for (const message of others) {
       const log = new MemoryLog();
       const browser = await roles[role]?.(await TestRoom.open(log));
@@ -204,6 +213,48 @@ test.each(Object.keys(roles))(
     }
   },
 );
+
+test('an assistant leads, helps and marks, and every other request changes nothing', async () => {
+  const allowed: string[] = [];
+  for (const message of fromInstructors) {
+    const log = new MemoryLog();
+    const assistant = await (await TestRoom.open(log)).assist();
+    const { length } = log.events;
+    if ((await assistant.ask(message)) !== 'forbidden') allowed.push(message.type);
+    else {
+      await assistant.say(message);
+      expect(log.events, message.type).toHaveLength(length);
+    }
+  }
+  expect(allowed.join(' ')).toBe(
+    'announce lead poll end-poll timer show hint drive claim resolve admit watch unwatch ask-keyboard type grade read-hand-in recheck',
+  );
+});
+
+test('an assistant gets no secret, yields the lead, and loses access with a new link', async () => {
+  const room = await TestRoom.open();
+  const early = await room.join('Ada');
+  const assistant = await room.assist();
+  const instructor = await room.teach('seat-2');
+  const late = await room.join('Bo');
+  await instructor.ask({ type: 'assign', assignment });
+  const { linkToken, assistantToken } = instructor.last('teaching')!;
+  const secrets = [
+    linkToken,
+    instructorToken,
+    instructor.last('room')!.room.launchKeys['a']!,
+    ...[early, late].map((each) => each.last('joined')!.personalCode),
+  ];
+  const received = JSON.stringify(assistant.received);
+  expect(secrets.filter((secret) => received.includes(secret))).toEqual([]);
+
+  await instructor.ask({ type: 'drive', seat: 'assistant' });
+  expect(await instructor.ask({ type: 'drive', seat: 'seat-2' })).toBe('stored');
+  expect(await assistant.ask({ type: 'drive', seat: 'assistant' })).toBe('not-driver');
+  await (await room.own()).ask({ type: 'reset-link' });
+  await assistant.say({ type: 'teach', token: assistantToken, seat: 'assistant', name: '' });
+  expect(assistant.last('refused')?.reason).toBe('unknown-token');
+});
 
 test('a browser cannot choose its id, role, name or time', async () => {
   const room = await TestRoom.open();

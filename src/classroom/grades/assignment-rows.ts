@@ -33,10 +33,7 @@ export function gradeIn(
 const sumOf = (points: readonly number[]) => roundPoints(points.reduce((a, b) => a + b, 0));
 
 /** Returns a header and a row for each learner: the total, then points, lateness, hand-in and sources by assignment. */
-export function assignmentRows(
-  learners: readonly LearnerView[],
-  grading: AssignmentGrading,
-): GradeRows {
+function assignmentRows(learners: readonly LearnerView[], grading: AssignmentGrading): GradeRows {
   const { assignments, labels } = grading;
   const header = [
     labels.number,

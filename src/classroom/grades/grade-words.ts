@@ -8,14 +8,30 @@ export interface HandInWords {
   timeOf(atMs: number): string;
 }
 
-const sources = ['verified', 'rechecked', 'reported', 'helped', 'refuted'] as const;
+const sources = ['verified', 'rechecked', 'reported', 'helped', 'refuted', 'afterClosing'] as const;
+
+export function earnsPoints(source: StepSource | null, { countsHelped }: Assignment): boolean {
+  if (source === 'helped') return countsHelped;
+  return source === 'verified' || source === 'rechecked' || source === 'reported';
+}
+
+/** Returns one learner's due date and closing time. An extension moves each of them that is earlier. */
+export function deadlinesOf(
+  { dueAtMs, closesAtMs }: Assignment,
+  extendedToMs: number | null | undefined,
+): Readonly<Record<'dueAtMs' | 'closesAtMs', number | null>> {
+  const extended = (atMs: number | null = null) =>
+    atMs === null ? null : Math.max(atMs, extendedToMs ?? 0);
+  return { dueAtMs: extended(dueAtMs), closesAtMs: extended(closesAtMs) };
+}
 
 /** Whether the due date has passed with open steps, no hand-in and no points from the instructor. */
 export function isOverdue(
-  { dueAtMs }: Assignment,
+  assignment: Assignment,
   grade: Grade | undefined,
   nowMs: number,
 ): boolean {
+  const { dueAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
   if (dueAtMs === null || nowMs <= dueAtMs) return false;
   return (
     grade === undefined || !(grade.handIn || grade.isOverridden || grade.sources.every(Boolean))

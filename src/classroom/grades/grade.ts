@@ -1,34 +1,60 @@
 import { currentStepId, type FormerSteps } from '../../course/former-steps.ts';
-import { hashOf } from '../people/secrets.ts';
-import type { Score } from '../platforms/platform-schemas.ts';
-import type { LearnerState } from '../room/class-event.ts';
+import { type Delivery, deliveryOf } from '../platforms/activities.ts';
+import type { LearnerState, Zone } from '../room/class-event.ts';
 import type { Assignment, Submission } from '../work/work-schemas.ts';
+import { daysLate } from './days-late.ts';
+import { deadlinesOf, earnsPoints } from './grade-words.ts';
 import { roundPoints } from './round-points.ts';
 
-/** How a step was passed. `refuted`: the learner's browser has reported it, but the handed-in program fails. */
-export type StepSource = 'verified' | 'reported' | 'helped' | 'rechecked' | 'refuted';
+// The rules of this file are those of the table in docs/ASSIGNMENTS.md.
+
+/**
+ * How a step was passed. `refuted`: the learner's browser has reported it, but the handed-in program fails.
+ * `afterClosing`: it passed after the assignment had closed.
+ */
+export type StepSource =
+  | 'verified'
+  | 'reported'
+  | 'helped'
+  | 'rechecked'
+  | 'refuted'
+  | 'afterClosing';
+
+/** A result that release f787ccfa showed differently. */
+export interface Correction {
+  readonly reason: 'failureStands' | 'passedAlone' | 'calendarDays';
+  /** Points, or days late for `calendarDays`. */
+  readonly before: number;
+  readonly after: number;
+}
 
 /** A learner's result in one assignment. */
-export interface Grade {
+export interface Grade extends Partial<Delivery> {
   readonly assignment: string;
   readonly points: number;
-  /** What the steps earn. It differs from `points` if the instructor has set those. */
+  /** What the steps earn after the late penalty. It differs from `points` if the instructor has set those. */
   readonly earned: number;
+  /** The points that lateness has cost. */
+  readonly penalty?: number;
   readonly isOverridden: boolean;
   /** Each begun day between the due date and the last new result or hand-in. */
   readonly daysLate: number;
+  /** The time of that result or hand-in. */
+  readonly workedAtMs?: number;
+  readonly extendedToMs?: number;
   /** One for each step of the assignment. Null if it has not passed. */
   readonly sources: readonly (StepSource | null)[];
   /** What Re-check has found at refuted steps. */
   readonly findings: readonly string[];
+  /** `waiting`: this hand-in came after a Re-check. `unchecked`: the lab of the last Re-check failed. */
+  readonly recheck?: 'waiting' | 'unchecked';
   readonly comment: string;
-  /** Whether a learning platform has this grade. Missing if none waits for it. */
-  readonly delivery?: 'sent' | 'waiting' | 'failed';
-  readonly deliveryFailure?: string;
+  readonly corrections?: readonly Correction[];
   readonly handIn: {
     readonly id: string;
     readonly atMs: number;
     readonly isImported: boolean;
+    readonly digest?: string;
     /** True if a step has passed since. */
     readonly isOld?: true;
     readonly mayWithdraw?: true;
@@ -37,7 +63,30 @@ export interface Grade {
   readonly withdrawnAtMs?: number;
 }
 
-const dayMs = 86_400_000;
+/** What a grade depends on, apart from the learner. */
+export interface GradedClass {
+  readonly assignments: ReadonlyMap<string, Assignment>;
+  readonly zone: Zone | undefined;
+  readonly launched: ReadonlySet<string>;
+}
+
+interface Result {
+  source: StepSource;
+  readonly atMs: number;
+}
+
+/** One step of an assignment, for one learner. */
+interface StepWork {
+  readonly result: Result | undefined;
+  readonly recheck: NonNullable<Submission['rechecks']>[string] | undefined;
+}
+
+interface Work {
+  readonly assignment: Assignment;
+  readonly submission: Submission;
+  readonly steps: readonly StepWork[];
+  readonly zone: Zone | undefined;
+}
 
 /** Returns today's name of a step, which may have changed with an update of the course. */
 export function currentPlace(
@@ -53,11 +102,37 @@ export function currentPlace(
 /** Returns the learner's grades in the assignments that have a result, a hand-in or the instructor's words. */
 export function gradesOf(
   learner: LearnerState,
-  assignments: readonly Assignment[],
+  { assignments, zone, launched }: GradedClass,
   formerSteps: Readonly<Record<string, FormerSteps>> = {},
 ): readonly Grade[] {
-  if (assignments.length === 0) return [];
+  if (assignments.size === 0) return [];
   const current = (place: string) => currentPlace(place, formerSteps);
+  const results = resultsOf(learner, current);
+  const wronglyHelped = new Set(learner.wronglyHelped?.map((place) => results.get(current(place))));
+  return [...assignments.values()].flatMap((assignment) => {
+    const stored = learner.submissions[assignment.id];
+    const submission = stored ?? {};
+    const rechecks = new Map(
+      Object.entries(submission.rechecks ?? {}).map(([place, each]) => [current(place), each]),
+    );
+    const steps = assignment.steps
+      .map(current)
+      .map((place) => ({ result: results.get(place), recheck: rechecks.get(place) }));
+    if (stored === undefined && !steps.some(({ result }) => result)) return [];
+    const work = { assignment, submission, steps, zone };
+    const grade = gradeOf(work);
+    const corrections = correctionsOf(grade, work, wronglyHelped);
+    if (0 < corrections.length) Object.assign(grade, { corrections });
+    if (!launched.has(assignment.id)) return grade;
+    return { ...grade, ...deliveryOf(grade, assignment, submission) };
+  });
+}
+
+/** Returns the passed steps by their current names. */
+function resultsOf(
+  learner: LearnerState,
+  current: (place: string) => string,
+): ReadonlyMap<string, Result> {
   const results = new Map<string, Result>();
   for (const place of learner.passed.toReversed()) {
     results.set(current(place), { source: 'reported', atMs: learner.passedAtMs[place] ?? 0 });
@@ -68,13 +143,7 @@ export function gradesOf(
       if (result !== undefined) result.source = source;
     }
   }
-  return assignments.flatMap((assignment) => {
-    const own = assignment.steps.map((place) => results.get(current(place)));
-    const submission = learner.submissions[assignment.id];
-    return submission === undefined && !own.some(Boolean)
-      ? []
-      : withDelivery(gradeOf(assignment, own, submission ?? {}), assignment, submission ?? {});
-  });
+  return results;
 }
 
 /** The instructor keeps the files behind a judgement. A learner could otherwise get rid of a failed Re-check. */
@@ -82,67 +151,118 @@ export function mayWithdraw({ handIn, wasRechecked, points, comment }: Submissio
   return handIn?.isImported === false && !wasRechecked && typeof points !== 'number' && !comment;
 }
 
-export function scoreKeyOf({ points, pointsMax, comment }: Score): string {
-  return `${points}/${pointsMax} ${hashOf(comment).slice(0, 8)}`;
-}
-
-/** Adds the state of the grade's delivery to the platform. Opening an assignment sends no grade. */
-function withDelivery(
-  grade: Grade,
-  { points: pointsMax }: Assignment,
-  submission: Submission,
-): Grade {
-  const { link, delivered, deliveryFailure } = submission;
-  const hasWork = grade.sources.some(Boolean) || grade.handIn !== null || grade.isOverridden;
-  if (link === undefined || !(hasWork || delivered || deliveryFailure)) return grade;
-  if (deliveryFailure) return { ...grade, delivery: 'failed', deliveryFailure };
+function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
+  const { handIn, withdrawnAtMs, extendedToMs, points: mark, comment = '' } = submission;
+  const { dueAtMs, closesAtMs } = deadlinesOf(assignment, extendedToMs);
+  const { latePercent = 0 } = assignment;
+  const share = assignment.points / steps.length;
+  let [gross, lost, workedAtMs] = [0, 0, handIn?.atMs ?? 0];
+  const sources = steps.map((step) => {
+    const source = sourceOf(step, closesAtMs);
+    if (step.result === undefined || source === 'afterClosing') return source;
+    workedAtMs = Math.max(workedAtMs, step.result.atMs);
+    if (!earnsPoints(source, assignment)) return source;
+    // A program is as late as the hand-in in which it passed.
+    const atMs = Math.max(step.result.atMs, step.recheck ? (handIn?.atMs ?? 0) : 0);
+    gross += 1;
+    if (0 < latePercent)
+      lost += Math.min(1, (latePercent * daysLate(dueAtMs, atMs, zone?.name)) / 100);
+    return source;
+  });
+  const earned = roundPoints((assignment.points * (gross - lost)) / steps.length);
+  const recheck = recheckStateOf(submission, steps);
   return {
-    ...grade,
-    delivery: delivered === scoreKeyOf({ ...grade, pointsMax }) ? 'sent' : 'waiting',
-  };
-}
-
-interface Result {
-  source: StepSource;
-  readonly atMs: number;
-}
-
-function gradeOf(
-  { id, steps, points, dueAtMs, countsHelped }: Assignment,
-  results: readonly (Result | undefined)[],
-  submission: Submission,
-): Grade {
-  const { handIn, withdrawnAtMs, rechecks = {}, points: set, comment = '' } = submission;
-  const sources = steps.map((place, at) => sourceAfter(results[at], rechecks[place]?.passed));
-  const counted = sources.filter(
-    (source) => source !== null && source !== 'refuted' && (countsHelped || source !== 'helped'),
-  );
-  const earned = roundPoints((points * counted.length) / steps.length);
-  const lastMs = Math.max(handIn?.atMs ?? 0, ...results.map((each) => each?.atMs ?? 0));
-  return {
-    assignment: id,
-    points: set ?? earned,
+    assignment: assignment.id,
+    points: mark ?? earned,
     earned,
-    isOverridden: typeof set === 'number',
-    daysLate: dueAtMs === null || lastMs <= dueAtMs ? 0 : Math.ceil((lastMs - dueAtMs) / dayMs),
+    ...(0 < lost && { penalty: roundPoints(roundPoints(share * gross) - earned) }),
+    isOverridden: typeof mark === 'number',
+    daysLate: daysLate(dueAtMs, workedAtMs, zone?.name),
+    workedAtMs,
+    ...(typeof extendedToMs === 'number' && { extendedToMs }),
     sources,
-    findings: Object.values(rechecks).flatMap(({ passed, found }) => (passed ? [] : found)),
+    findings: steps.flatMap((step, at) => (sources[at] === 'refuted' && step.recheck?.found) || []),
+    ...(recheck && { recheck }),
     comment,
-    handIn: handIn
-      ? {
-          id: handIn.blob.id,
-          atMs: handIn.atMs,
-          isImported: handIn.isImported,
-          ...(!handIn.isImported && handIn.atMs < lastMs && { isOld: true }),
-          ...(mayWithdraw(submission) && { mayWithdraw: true }),
-        }
-      : null,
+    handIn: handInOf(submission, workedAtMs),
     ...(!handIn && withdrawnAtMs !== undefined && { withdrawnAtMs }),
   };
 }
 
-function sourceAfter(result: Result | undefined, recheck: boolean | undefined): StepSource | null {
+function sourceOf({ result, recheck }: StepWork, closesAtMs: number | null): StepSource | null {
   if (result === undefined) return null;
-  if (recheck === false) return 'refuted';
-  return recheck === true && result.source !== 'helped' ? 'rechecked' : result.source;
+  if (closesAtMs !== null && closesAtMs < result.atMs) return 'afterClosing';
+  if (recheck?.passed === false) return 'refuted';
+  return recheck && result.source !== 'helped' ? 'rechecked' : result.source;
+}
+
+function recheckStateOf(
+  { handIn, wasRechecked, unchecked = [] }: Submission,
+  steps: readonly StepWork[],
+): Grade['recheck'] {
+  if (0 < unchecked.length) return 'unchecked';
+  if (handIn === undefined || !wasRechecked) return undefined;
+  const results = steps.flatMap(({ recheck }) => recheck ?? []);
+  return results.length === 0 || results.some(({ isEarlier }) => isEarlier) ? 'waiting' : undefined;
+}
+
+function handInOf(submission: Submission, workedAtMs: number): Grade['handIn'] {
+  if (submission.handIn === undefined) return null;
+  const { blob, atMs, isImported, digest } = submission.handIn;
+  return {
+    id: blob.id,
+    atMs,
+    isImported,
+    ...(digest && { digest }),
+    ...(!isImported && atMs < workedAtMs && { isOld: true }),
+    ...(mayWithdraw(submission) && { mayWithdraw: true }),
+  };
+}
+
+/** Computes the grade again with each fault of release f787ccfa that has left a trace in it. */
+function correctionsOf(
+  grade: Grade,
+  work: Work,
+  wronglyHelped: ReadonlySet<Result | undefined>,
+): readonly Correction[] {
+  const corrections: Correction[] = [];
+  const compare = (reason: Correction['reason'], former: (step: StepWork) => StepWork) => {
+    const before = gradeOf({ ...work, steps: work.steps.map(former) }).points;
+    corrections.push({ reason, before, after: grade.points });
+  };
+  if (work.steps.some(({ recheck }) => recheck?.wasDropped))
+    compare('failureStands', (step) =>
+      step.recheck?.wasDropped ? { ...step, recheck: undefined } : step,
+    );
+  if (0 < wronglyHelped.size)
+    compare('passedAlone', ({ result, recheck }) => ({
+      result: result && wronglyHelped.has(result) ? { ...result, source: 'helped' } : result,
+      recheck,
+    }));
+  if (0 < grade.daysLate && (grade.workedAtMs ?? 0) < (work.zone?.sinceMs ?? 0)) {
+    const before = gradeOf({ ...work, zone: undefined }).daysLate;
+    corrections.push({ reason: 'calendarDays', before, after: grade.daysLate });
+  }
+  return corrections.filter(({ before, after }) => before !== after);
+}
+
+/** Returns what the learner may know of a grade. While marks are hidden, that is only the learner's own work. */
+export function forLearner(grade: Grade, { isHidden }: Assignment): Grade {
+  if (!isHidden) return grade;
+  const { assignment, daysLate: late, extendedToMs, withdrawnAtMs, handIn } = grade;
+  return {
+    assignment,
+    points: 0,
+    earned: 0,
+    isOverridden: false,
+    daysLate: late,
+    ...(extendedToMs !== undefined && { extendedToMs }),
+    sources: grade.sources.map((each) =>
+      each === null || each === 'afterClosing' ? each : 'reported',
+    ),
+    findings: [],
+    comment: '',
+    handIn,
+    ...(withdrawnAtMs !== undefined && { withdrawnAtMs }),
+  };
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isTimeZone } from '../grades/days-late.ts';
 import { platformSchema } from '../platforms/platform-schemas.ts';
 import { commentLengthMax, partLength } from '../work/work-limits.ts';
 import {
@@ -7,6 +8,7 @@ import {
   filesSchema,
   handInFilesSchema,
   lessonIdSchema as lesson,
+  marksChoiceSchema,
   placeSchema,
   timeSchema,
 } from '../work/work-schemas.ts';
@@ -21,6 +23,9 @@ const name = z.string().max(200);
 const room = z.int().min(0).max(99);
 /** The server answers with `stored` and this id when the event is durable. Browsers repeat a message until then. */
 const repeatedId = z.string().max(32).optional();
+
+/** An IANA name, such as `Asia/Shanghai`. */
+export const timeZoneSchema = z.string().max(64);
 
 /** The screen of a terminal: what `cleanScreen` leaves of the text that draws it. */
 const terminalSchema = z.strictObject({
@@ -82,8 +87,18 @@ export const entryMessageSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('resume'), token }),
   /** `code` is a learner's personal code. */
   z.strictObject({ type: z.literal('sign-in'), code: z.string().max(40) }),
-  /** `seat` is an id that this tab keeps. It tells instructors apart, and is no secret. The owner also names a room. */
-  z.strictObject({ type: z.literal('teach'), token, seat: id, name, room: room.optional() }),
+  /**
+   * For instructors and assistants. `seat` is an id that this tab keeps. It tells them apart, and is no secret. The
+   * owner also names a room. A class without a time zone takes that of its first instructor.
+   */
+  z.strictObject({
+    type: z.literal('teach'),
+    token,
+    seat: id,
+    name,
+    room: room.optional(),
+    timeZone: timeZoneSchema.optional(),
+  }),
   z.strictObject({ type: z.literal('own'), token, room }),
   z.strictObject({ type: z.literal('observe'), token }),
 ]);
@@ -182,7 +197,12 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
   /** Copies the learner's results to another learner, and removes the first one. */
   z.strictObject({ type: z.literal('merge'), learner: id, into: id }),
   z.strictObject({ type: z.literal('reset-code'), learner: id }),
-  z.strictObject({ type: z.literal('assign'), assignment: assignmentSchema }),
+  /** By default, the instructor's marks stay as they are. */
+  z.strictObject({
+    type: z.literal('assign'),
+    assignment: assignmentSchema,
+    marks: marksChoiceSchema.optional(),
+  }),
   z.strictObject({ type: z.literal('unassign'), assignment }),
   /** Without points, those of the steps count. */
   z.strictObject({
@@ -193,7 +213,7 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
     comment: z.string().max(commentLengthMax),
   }),
   z.strictObject({ type: z.literal('read-hand-in'), learner: id, assignment }),
-  /** What the instructor's browser has found in the hand-in with this id. */
+  /** What the instructor's browser has found in the hand-in with this id. See the event `rechecked`. */
   z.strictObject({
     type: z.literal('recheck'),
     learner: id,
@@ -201,9 +221,14 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
     handIn: id,
     results: z
       .array(
-        z.strictObject({ place: placeSchema, passed: z.boolean(), found: z.string().max(250) }),
+        z.strictObject({
+          place: placeSchema,
+          passed: z.boolean().nullable(),
+          found: z.string().max(250),
+        }),
       )
       .max(100),
+    superseded: z.array(placeSchema).max(100).optional(),
   }),
   /** `replaces` is the id of the hand-in that the instructor has agreed to replace. */
   z.strictObject({
@@ -218,6 +243,14 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
   }),
   /** The result is the text of the backup. */
   z.strictObject({ type: z.literal('back-up') }),
+  /** Gives one learner a later due date. `null` takes it back. */
+  z.strictObject({
+    type: z.literal('extend'),
+    learner: id,
+    assignment,
+    dueAtMs: timeSchema.nullable(),
+  }),
+  z.strictObject({ type: z.literal('time-zone'), name: timeZoneSchema.refine(isTimeZone) }),
 ]);
 
 /** What only the server's owner may ask for. Each is about the room of the connection. */
@@ -234,6 +267,9 @@ export const ownerMessageSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('copy-assignment'), assignment: assignmentSchema }),
   /** Only for a class without learners and assignments. */
   z.strictObject({ type: z.literal('restore-backup'), text: z.string() }),
+  /** Removes a learner. The result is the text for `move-in`. */
+  z.strictObject({ type: z.literal('move-out'), learner: id }),
+  z.strictObject({ type: z.literal('move-in'), text: z.string() }),
 ]);
 
 export type LearnerRequest = z.infer<typeof learnerRequestSchema>;

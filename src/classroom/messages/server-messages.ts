@@ -80,6 +80,8 @@ export interface RoomView {
   readonly title: string;
   readonly isArchived: boolean;
   readonly assignments: readonly Assignment[];
+  /** Days late follow its calendar. Null until an instructor has opened the class. */
+  readonly timeZone: string | null;
   /** By assignment: the secret with which a learning platform starts it. */
   readonly launchKeys: Readonly<Record<string, string>>;
   readonly code: string;
@@ -120,6 +122,7 @@ export interface BrokerView {
 export interface InstructorView {
   readonly seat: string;
   readonly name: string;
+  readonly isAssistant?: true;
 }
 
 /** What the whole class sees. */
@@ -164,6 +167,7 @@ export type ServerMessage =
       readonly token: string;
       readonly name: string;
       readonly passed: readonly string[];
+      readonly helped: readonly string[];
       /** The learner's user name in the class's Kafka cluster. */
       readonly user: string;
     }
@@ -177,8 +181,10 @@ export type ServerMessage =
       readonly learners: readonly LearnerView[];
       /** Opens the projector's page, which can change nothing. */
       readonly observerToken: string;
-      /** Opens this class and no other, also if the owner has entered. */
+      /** Opens this class and no other, also if the owner has entered. For an assistant, it is `assistantToken`. */
       readonly linkToken: string;
+      readonly assistantToken: string;
+      readonly isAssistant: boolean;
       readonly isOwner: boolean;
     }
   | { readonly type: 'owning'; readonly summary: ClassSummary }
@@ -238,6 +244,10 @@ export type ServerMessage =
 export type Rejection =
   | 'invalid'
   | 'not-driver'
+  /** An assistant may not do this. */
+  | 'forbidden'
+  /** The assignment's closing time has passed. */
+  | 'closed'
   | 'unknown-learner'
   | 'bad-name'
   | 'number-taken'

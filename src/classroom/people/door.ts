@@ -1,8 +1,10 @@
+import { isTimeZone } from '../grades/days-late.ts';
 import type { EntryMessage } from '../messages/client-messages.ts';
 import type { RefusalReason } from '../messages/server-messages.ts';
 import { anonymous, type Room } from '../room/room.ts';
 import { tokenFor } from '../room/room-address.ts';
 import type { ClassLearner } from '../room/room-ports.ts';
+import { setTimeZone } from '../work/assignments.ts';
 import { versionsOf } from '../work/saved-files.ts';
 import { cleanDisplayName, isLookAlike, nameKey, numbered } from './display-name.ts';
 import { isSameCode } from './join-code.ts';
@@ -53,7 +55,7 @@ export class Door {
       case 'teach':
         return await this.#teach(connection, message);
       case 'observe':
-        if (hashOf(message.token) !== hashOf(this.#observerToken)) return 'unknown-token';
+        if (hashOf(message.token) !== hashOf(this.#tokenOf('observer'))) return 'unknown-token';
         this.#observe(connection);
         return undefined;
       case 'resume': {
@@ -70,8 +72,8 @@ export class Door {
   }
 
   /** Derived from the instructor's token, so it needs no storage. It does not reveal that token. */
-  get #observerToken(): string {
-    const secret = hashOf(`observer ${this.#instructorToken}`).slice(0, 32);
+  #tokenOf(role: 'observer' | 'assistant'): string {
+    const secret = hashOf(`${role} ${this.#instructorToken}`).slice(0, 32);
     return tokenFor(this.#room.ports.address.room, secret);
   }
 
@@ -87,22 +89,29 @@ export class Door {
 
   async #teach(
     connection: Connection,
-    { token, seat, name }: EntryMessage & { readonly type: 'teach' },
+    { token, seat, name, timeZone }: EntryMessage & { readonly type: 'teach' },
   ): Promise<RefusalReason | undefined> {
     const room = this.#room;
     const isOwner = this.#isOwner(token);
     const links = [this.#instructorToken, room.linkToken].map(hashOf);
-    if (!isOwner && !links.includes(hashOf(token))) return 'unknown-token';
+    const isAssistant = hashOf(token) === hashOf(this.#tokenOf('assistant'));
+    if (!isOwner && !isAssistant && !links.includes(hashOf(token))) return 'unknown-token';
+    if (!isAssistant && room.state.zone === undefined && timeZone && isTimeZone(timeZone))
+      await setTimeZone(room, timeZone);
     const { instructors, driver } = room.view;
     // A single instructor always leads. With several, the driver hands over.
     if (instructors.length === 0 && driver !== seat) await room.record({ type: 'driver', seat });
-    const shown = cleanDisplayName(name) ?? `Instructor ${instructors.length + 1}`;
-    room.members.change(connection, { role: 'instructor', seat, name: shown });
+    const shown =
+      cleanDisplayName(name) ??
+      `${isAssistant ? 'Assistant' : 'Instructor'} ${instructors.length + 1}`;
+    room.members.change(connection, { role: 'instructor', seat, name: shown, isAssistant });
     send(connection, {
       type: 'teaching',
       room: room.view,
       learners: room.learnerViews(),
-      observerToken: this.#observerToken,
+      observerToken: this.#tokenOf('observer'),
+      assistantToken: this.#tokenOf('assistant'),
+      isAssistant,
       linkToken: room.linkToken,
       isOwner,
     });
@@ -217,7 +226,7 @@ export class Door {
     const { state, members, screens } = this.#room;
     const learner = state.learners.get(id);
     if (learner === undefined) return;
-    const { name, passed, hint, isWaiting } = learner;
+    const { name, passed, helped, hint, isWaiting } = learner;
     const others = members.of(id);
     if (connectionsPerLearnerMax <= others.length) {
       others[0]?.peer.close(policyViolation, 'too many tabs');
@@ -235,6 +244,7 @@ export class Door {
         token,
         name,
         passed,
+        helped,
         user: this.#room.ports.cluster.userOf(learner),
       });
       send(connection, { type: 'board', board: this.#room.board(false) });

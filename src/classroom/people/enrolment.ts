@@ -52,7 +52,7 @@ export async function rename(room: Room, learner: string, person: Person): Promi
 export async function merge(room: Room, from: string, into: string): Promise<void> {
   if (from === into || room.learnerView(into) === undefined)
     throw new RejectedError('unknown-learner');
-  await room.record({ type: 'merged', learner: into, from });
+  await room.record({ type: 'merged', learner: into, from, mergedAtMs: room.ports.clock.nowMs() });
   room.tellAbout(into);
   tellSaved(room, into);
   await remove(room, from);

@@ -1,5 +1,7 @@
 import type { ClassEvent, LearnerState } from '../room/class-event.ts';
-import type { StoredBlob } from '../work/work-schemas.ts';
+import { withChange, withMarks, withoutHandIn, withRecheck } from '../work/submission-changes.ts';
+import type { MarksChoice, StoredBlob } from '../work/work-schemas.ts';
+import { joinWork } from './join-work.ts';
 
 /** A browser reports its own progress, so every list has a limit. */
 const passedMax = 500;
@@ -11,7 +13,7 @@ const devicesMax = 20;
 type LearnerEvent = Extract<ClassEvent, { readonly learner: string }>;
 type WorkEvent = Extract<
   ClassEvent,
-  { readonly type: 'saved' | 'submitted' | 'withdrawn' | 'imported' }
+  { readonly type: 'saved' | 'submitted' | 'rechecked' | 'withdrawn' | 'imported' }
 >;
 type TokenEvent = Extract<ClassEvent, { readonly type: 'signed-in' | 'signed-out' | 'code-reset' }>;
 
@@ -19,6 +21,8 @@ type TokenEvent = Extract<ClassEvent, { readonly type: 'signed-in' | 'signed-out
 export class Learners {
   readonly #byId = new Map<string, LearnerState>();
   readonly #idByToken = new Map<string, string>();
+  /** The time of the latest event. It dates a Show me that an earlier release has stored without a time. */
+  #latestMs = 0;
 
   get size(): number {
     return this.#byId.size;
@@ -48,6 +52,7 @@ export class Learners {
     const old = this.#byId.get(state.id);
     if (old !== undefined) this.#forgetTokens(old);
     this.#byId.set(state.id, state);
+    this.#latestMs = Math.max(this.#latestMs, state.seenAtMs);
     for (const hash of tokenHashesOf(state)) this.#idByToken.set(hash, state.id);
   }
 
@@ -63,7 +68,8 @@ export class Learners {
     // An event can arrive after its learner has left. Ignore it then.
     const learner = this.#byId.get(event.learner);
     if (learner === undefined || !takeOnce(learner, event)) return;
-    if ('atMs' in event) learner.seenAtMs = event.atMs;
+    if ('atMs' in event) learner.seenAtMs = event.atMs ?? learner.seenAtMs;
+    this.#latestMs = Math.max(this.#latestMs, learner.seenAtMs);
     switch (event.type) {
       case 'left':
         this.#byId.delete(learner.id);
@@ -75,10 +81,17 @@ export class Learners {
         this.put({ ...learner, ...tokensAfter(learner, event) });
         return;
       case 'merged':
-        merge(learner, this.get(event.from) ?? learner);
+        merge(learner, this.get(event.from) ?? learner, event.mergedAtMs === undefined);
+        return;
+      case 'moved-in':
+        joinWork(learner, event.state);
+        return;
+      case 'helped':
+        help(learner, event.place, event.atMs ?? this.#latestMs);
         return;
       case 'saved':
       case 'submitted':
+      case 'rechecked':
       case 'withdrawn':
       case 'imported':
         changeWork(learner, event);
@@ -92,6 +105,13 @@ export class Learners {
     for (const learner of this.#byId.values()) {
       const { [id]: _, ...others } = learner.submissions;
       learner.submissions = others;
+    }
+  }
+
+  changeMarks(assignment: string, choice: MarksChoice, factor: number): void {
+    for (const { submissions } of this.#byId.values()) {
+      const submission = submissions[assignment];
+      if (submission) submissions[assignment] = withMarks(submission, choice, factor);
     }
   }
 
@@ -109,41 +129,29 @@ export function blobsOf({ saved, submissions }: LearnerState): readonly StoredBl
   return [...Object.values(saved), ...handIns];
 }
 
-/** Where both have files or a hand-in, those of `learner` stay. */
-function merge(learner: LearnerState, from: LearnerState): void {
-  for (const list of ['passed', 'verified', 'helped'] as const) {
-    learner[list] = [...new Set(learner[list].concat(from[list]))];
-  }
-  for (const [place, atMs] of Object.entries(from.passedAtMs)) {
-    learner.passedAtMs[place] = Math.min(atMs, learner.passedAtMs[place] ?? atMs);
-  }
-  learner.platformUser ??= from.platformUser;
-  learner.saved = { ...from.saved, ...learner.saved };
-  for (const [id, submission] of Object.entries(from.submissions)) {
-    learner.submissions[id] = { ...submission, ...learner.submissions[id] };
+function merge(learner: LearnerState, from: LearnerState, isOfEarlierRelease: boolean): void {
+  const own = { ...learner.submissions };
+  const forgiven = joinWork(learner, from);
+  if (!isOfEarlierRelease) return;
+  learner.wronglyHelped = [...(learner.wronglyHelped ?? []), ...forgiven];
+  // That release let each field of the learner's submission replace the duplicate's.
+  for (const [id, other] of Object.entries(from.submissions)) {
+    const joined = learner.submissions[id] ?? {};
+    learner.submissions[id] = withChange(joined, { ...other, ...own[id] });
   }
 }
 
 function changeWork(learner: LearnerState, event: WorkEvent): void {
-  switch (event.type) {
-    case 'saved':
-      learner.saved[event.lesson] = event.blob;
-      return;
-    case 'submitted':
-      learner.submissions[event.assignment] = {
-        ...learner.submissions[event.assignment],
-        ...event.change,
-      };
-      return;
-    case 'withdrawn': {
-      const { handIn, rechecks, ...kept } = learner.submissions[event.assignment] ?? {};
-      learner.submissions[event.assignment] = { ...kept, withdrawnAtMs: event.atMs };
-      return;
-    }
-    case 'imported':
-      for (const place of event.helped) help(learner, place);
-      for (const place of event.passed) pass(learner, place, event.savedAtMs);
-      return;
+  if (event.type === 'saved') learner.saved[event.lesson] = event.blob;
+  else if (event.type === 'imported') {
+    for (const place of event.helped) help(learner, place, event.savedAtMs);
+    for (const place of event.passed) pass(learner, place, event.savedAtMs);
+  } else {
+    const { submissions } = learner;
+    const old = submissions[event.assignment] ?? {};
+    if (event.type === 'submitted') submissions[event.assignment] = withChange(old, event.change);
+    else if (event.type === 'rechecked') submissions[event.assignment] = withRecheck(old, event);
+    else submissions[event.assignment] = withoutHandIn(old, event.atMs);
   }
 }
 
@@ -222,7 +230,9 @@ function change(
   learner: LearnerState,
   event: Exclude<
     LearnerEvent,
-    TokenEvent | { readonly type: 'joined' | 'enrolled' | 'left' | 'merged' } | WorkEvent
+    | TokenEvent
+    | { readonly type: 'joined' | 'enrolled' | 'left' | 'merged' | 'moved-in' | 'helped' }
+    | WorkEvent
   >,
 ): void {
   switch (event.type) {
@@ -239,9 +249,6 @@ function change(
       learner.userStem ??= learner.name;
       learner.name = event.name;
       learner.number = event.number;
-      return;
-    case 'helped':
-      help(learner, event.place);
       return;
     case 'moved':
       if (learner.lesson === event.lesson && learner.step === event.step) return;
@@ -275,9 +282,11 @@ function change(
 }
 
 /** Looking at the solution of a step that is already passed changes nothing. */
-function help({ passed, helped }: LearnerState, place: string): void {
-  if (!passed.includes(place) && !helped.includes(place) && helped.length < passedMax)
-    helped.push(place);
+function help(learner: LearnerState, place: string, atMs: number): void {
+  const { passed, helped } = learner;
+  if (passed.includes(place) || helped.includes(place) || passedMax <= helped.length) return;
+  helped.push(place);
+  learner.helpedAtMs = { ...learner.helpedAtMs, [place]: atMs };
 }
 
 function check(learner: LearnerState, event: ClassEvent & { readonly type: 'checked' }): void {

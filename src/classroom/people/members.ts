@@ -1,4 +1,5 @@
 import type { ServerMessage } from '../messages/server-messages.ts';
+import { withoutSecrets } from './assistants.ts';
 import type { RateLimit } from './rate-limit.ts';
 
 /** Port: one browser's connection. */
@@ -20,7 +21,12 @@ export type Member =
   | { readonly role: 'visitor' }
   | { readonly role: 'waiting'; readonly id: string }
   | { readonly role: 'learner'; readonly id: string }
-  | { readonly role: 'instructor'; readonly seat: string; readonly name: string }
+  | {
+      readonly role: 'instructor';
+      readonly seat: string;
+      readonly name: string;
+      readonly isAssistant: boolean;
+    }
   /** The server's owner, who manages the class but does not teach on this connection. */
   | { readonly role: 'owner' }
   /** A projector. */
@@ -89,7 +95,10 @@ export class Members {
 
   tell(role: Member['role'], message: ServerMessage): void {
     const text = JSON.stringify(message);
-    for (const { peer } of this.with(role)) peer.send(text);
+    for (const connection of this.with(role)) {
+      if (isAssistant(connection)) send(connection, message);
+      else connection.peer.send(text);
+    }
   }
 
   tellLearner(learner: string, message: ServerMessage): void {
@@ -97,8 +106,12 @@ export class Members {
   }
 }
 
-export function send({ peer }: Connection, message: ServerMessage): void {
-  peer.send(JSON.stringify(message));
+export function send(connection: Connection, message: ServerMessage): void {
+  connection.peer.send(JSON.stringify(isAssistant(connection) ? withoutSecrets(message) : message));
+}
+
+function isAssistant({ member }: Connection): boolean {
+  return member.role === 'instructor' && member.isAssistant;
 }
 
 function addTo<K, V>(sets: Map<K, Set<V>>, key: K, value: V): void {

@@ -1,6 +1,8 @@
 import type { Disposable } from '../../base/disposable.ts';
-import { scoreKeyOf } from '../grades/grade.ts';
 import type { Room } from '../room/room.ts';
+import type { Activity } from '../work/work-schemas.ts';
+import { activitiesOf, scoreFor, scoreKeyOf } from './activities.ts';
+import { PlatformError } from './platform-schemas.ts';
 
 /** Results that come together are sent as one grade. */
 const settleMs = 2_000;
@@ -48,29 +50,58 @@ export class GradeDelivery {
     this.#timer = undefined;
   }
 
-  async #deliver(id: string, assignment: string): Promise<void> {
+  async #deliver(learner: string, assignment: string): Promise<void> {
+    const key = `${learner} ${assignment}`;
+    if (this.#retries.get(key)?.timer) return;
+    let hasFailed = false;
+    for (const activity of this.#activities(learner, assignment)) {
+      const outcome = await this.#send(learner, assignment, activity);
+      if (outcome === activity) continue;
+      hasFailed ||= Boolean(outcome?.failure);
+      if (!outcome?.failure || outcome.failure !== activity.failure)
+        await this.#room.inTurn(() => this.#store(learner, assignment, [activity, outcome]));
+    }
+    if (hasFailed) this.#retryLater(key, learner);
+    else this.#retries.delete(key);
+  }
+
+  #activities(learner: string, assignment: string): readonly Activity[] {
+    const { submissions, isRemoved } = this.#room.state.learners.get(learner) ?? {};
+    return isRemoved ? [] : activitiesOf(submissions?.[assignment] ?? {});
+  }
+
+  /** Returns the activity's new state. Undefined if the platform has replaced it with a later one. */
+  async #send(id: string, assignmentId: string, activity: Activity): Promise<Activity | undefined> {
     const room = this.#room;
-    const key = `${id} ${assignment}`;
     const learner = room.state.learners.get(id);
-    const link = learner?.submissions[assignment]?.link;
-    if (!learner || learner.isRemoved || !link || this.#retries.get(key)?.timer) return;
-    const grade = room.gradesOf(learner).find((each) => each.assignment === assignment);
-    const pointsMax = room.state.assignments.get(assignment)?.points ?? 0;
-    if (grade?.delivery !== 'waiting' && grade?.delivery !== 'failed') return;
-    const score = { points: grade.points, pointsMax, comment: grade.comment };
-    const failure = await room.ports.host.sendScore(link, score).then(
-      () => '',
-      (error: unknown) =>
-        (error instanceof Error ? error.message : String(error)).slice(0, 200) || '?',
-    );
-    if (failure === '') this.#retries.delete(key);
-    else this.#retryLater(key, id);
-    const now = room.state.learners.get(id)?.submissions[assignment];
-    // A launch may have named another place meanwhile.
-    if (now?.link !== link || (failure !== '' && now.deliveryFailure === failure)) return;
-    const change = { deliveryFailure: failure, delivered: failure === '' ? scoreKeyOf(score) : '' };
-    await room.record({ type: 'submitted', learner: id, assignment, change });
-    room.tellAbout(id);
+    const assignment = room.state.assignments.get(assignmentId);
+    const grade =
+      learner && room.gradesOf(learner).find((each) => each.assignment === assignmentId);
+    const score = assignment && grade && scoreFor(activity, grade, assignment);
+    if (!score) return activity;
+    const { link } = activity;
+    try {
+      await room.ports.host.sendScore(link, score);
+      return { link, delivered: scoreKeyOf(grade, assignment), attempt: grade.handIn?.id };
+    } catch (error) {
+      const isLatest = this.#activities(id, assignmentId).at(-1)?.link === link;
+      if (error instanceof PlatformError && error.status === 404 && !isLatest) return undefined;
+      const reason = error instanceof Error ? error.message : String(error);
+      return { ...activity, failure: reason.slice(0, 300) || '?' };
+    }
+  }
+
+  /** Reads the activities again, because a launch may have added one meanwhile. */
+  async #store(
+    learner: string,
+    assignment: string,
+    [before, after]: readonly [Activity, Activity | undefined],
+  ): Promise<void> {
+    const known = this.#activities(learner, assignment);
+    if (known.length === 0) return;
+    const activities = known.flatMap((each) => (each.link === before.link ? (after ?? []) : each));
+    await this.#room.record({ type: 'submitted', learner, assignment, change: { activities } });
+    this.#room.tellAbout(learner);
   }
 
   #retryLater(key: string, learner: string): void {

@@ -3,7 +3,11 @@ import { cleanDisplayName, visibleText } from '../people/display-name.ts';
 import { hashOf } from '../people/secrets.ts';
 import type { Room } from '../room/room.ts';
 import type { Assignment } from '../work/work-schemas.ts';
+import { activitiesOf } from './activities.ts';
 import type { Launch } from './platform-schemas.ts';
+
+/** The most activities that get one learner's grade in one assignment. */
+const activitiesMax = 5;
 
 export interface LaunchedLearner {
   /** Signs the learner's browser in. */
@@ -37,10 +41,17 @@ export async function launch(room: Room, given: Launch): Promise<LaunchedLearner
     atMs: room.ports.clock.nowMs(),
   });
   const { link } = given;
-  const known = room.state.learners.get(learner)?.submissions[assignment.id]?.link;
-  if (link !== undefined && (link.lineItem !== known?.lineItem || link.subject !== known.subject)) {
-    const change = { link, delivered: '', deliveryFailure: '' };
+  const known = activitiesOf(room.state.learners.get(learner)?.submissions[assignment.id] ?? {});
+  const isKnown = known.some(
+    (each) => each.link.lineItem === link?.lineItem && each.link.subject === link.subject,
+  );
+  const isFirst = !room.state.launched.has(assignment.id);
+  if (link !== undefined && !isKnown) {
+    const change = { activities: [...known, { link }].slice(-activitiesMax) };
     await room.record({ type: 'submitted', learner, assignment: assignment.id, change });
+    // The grades of the others are now missing from the platform.
+    if (isFirst)
+      room.members.tell('instructor', { type: 'learners', learners: room.learnerViews() });
   }
   room.tellAbout(learner);
   return { token, assignment: assignment.id, lesson: assignment.steps[0]?.split('#')[0] ?? '' };
@@ -61,7 +72,7 @@ async function findOrEnrol(room: Room, { issuer, subject, ...person }: Launch): 
   if (known === undefined) {
     if (Math.min(settings.learnersMax, room.options.learnersMax) <= learners.present.length)
       throw new RejectedError('full');
-    const name = cleanDisplayName(person.name) ?? cleanDisplayName(subject) ?? '?';
+    const name = cleanDisplayName(person.name) ?? `LTI user ${visibleText(subject).slice(0, 12)}`;
     const atMs = room.ports.clock.nowMs();
     await room.record({ type: 'enrolled', learner, name, number: numbered ? '' : number, atMs });
   }

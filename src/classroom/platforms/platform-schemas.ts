@@ -31,6 +31,23 @@ export interface Score {
   readonly points: number;
   readonly pointsMax: number;
   readonly comment: string;
+  readonly isCommentNew: boolean;
+  /** Only a new hand-in is an attempt. A passed step or a mark is none. */
+  readonly isNewAttempt: boolean;
+  readonly isComplete: boolean;
+  /** When the learner did the work, which may be long before it is marked. */
+  readonly submittedAtMs: number | undefined;
+}
+
+/** A platform has responded with an error. The message has its reason. */
+export class PlatformError extends Error {
+  override readonly name = 'PlatformError';
+  readonly status: number;
+
+  constructor(message: string, status: number) {
+    super(message);
+    this.status = status;
+  }
 }
 
 /** A start of an assignment whose signature the server has checked. */

@@ -74,7 +74,7 @@ test('a grade that does not arrive is shown and sent again, also after a restart
     comment: '好',
   });
   await next.scheduler.advance(600_000);
-  expect(scores).toEqual([
+  expect(scores).toMatchObject([
     { points: 5, pointsMax: 10, comment: '' },
     { points: 7, pointsMax: 10, comment: '好' },
   ]);

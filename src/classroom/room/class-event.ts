@@ -1,16 +1,20 @@
 import { z } from 'zod';
-import { leadSchema, settingsSchema } from '../messages/client-messages.ts';
+import { leadSchema, settingsSchema, timeZoneSchema } from '../messages/client-messages.ts';
 import { platformSchema } from '../platforms/platform-schemas.ts';
 import {
   assignmentIdSchema,
   assignmentSchema,
   blobSchema,
   lessonIdSchema,
+  marksChoiceSchema,
   submissionSchema,
 } from '../work/work-schemas.ts';
 
 const learner = z.string();
 const atMs = z.number();
+
+/** `sinceMs` is when the class first had a time zone. Until then, a day late had 24 hours. */
+export const zoneSchema = z.strictObject({ name: timeZoneSchema, sinceMs: atMs });
 
 const pollSchema = z.strictObject({
   id: z.string(),
@@ -58,6 +62,10 @@ export const learnerSchema = z.strictObject({
   submissions: z.record(assignmentIdSchema, submissionSchema).default({}),
   verified: z.array(z.string()).default([]),
   helped: z.array(z.string()).default([]),
+  /** When Show me first ran for each of `helped`. Earlier releases did not record it. */
+  helpedAtMs: z.record(z.string(), atMs).optional(),
+  /** The steps that a merge in release f787ccfa had wrongly counted as helped. */
+  wronglyHelped: z.array(z.string()).optional(),
   failure: z
     .strictObject({
       lesson: z.string(),
@@ -137,17 +145,35 @@ export const classEventSchema = z.discriminatedUnion('type', [
     atMs,
   }),
   z.strictObject({ type: z.literal('renamed'), learner, name: z.string(), number: z.string() }),
-  z.strictObject({ type: z.literal('merged'), learner, from: learner }),
+  /** Release f787ccfa wrote no time. */
+  z.strictObject({
+    type: z.literal('merged'),
+    learner,
+    from: learner,
+    mergedAtMs: atMs.optional(),
+  }),
+  /** Adds the work from another class to a learner whom this class already has. */
+  z.strictObject({ type: z.literal('moved-in'), learner, state: learnerSchema }),
   z.strictObject({ type: z.literal('signed-in'), learner, tokenHash: z.string(), atMs }),
   z.strictObject({ type: z.literal('signed-out'), learner, tokenHash: z.string() }),
   z.strictObject({ type: z.literal('code-reset'), learner }),
-  z.strictObject({ type: z.literal('helped'), learner, place: z.string() }),
+  z.strictObject({ type: z.literal('helped'), learner, place: z.string(), atMs: atMs.optional() }),
   z.strictObject({ type: z.literal('saved'), learner, lesson: z.string(), blob: blobSchema, atMs }),
   z.strictObject({
     type: z.literal('submitted'),
     learner,
     assignment: z.string(),
     change: submissionSchema,
+  }),
+  /** `passed` is null for a step that could not be checked. A later step has replaced the program of `superseded` ones. */
+  z.strictObject({
+    type: z.literal('rechecked'),
+    learner,
+    assignment: z.string(),
+    results: z.array(
+      z.strictObject({ place: z.string(), passed: z.boolean().nullable(), found: z.string() }),
+    ),
+    superseded: z.array(z.string()),
   }),
   z.strictObject({ type: z.literal('withdrawn'), learner, assignment: z.string(), atMs }),
   /** The results in a hand-in file, which was saved at `savedAtMs`. */
@@ -158,7 +184,12 @@ export const classEventSchema = z.discriminatedUnion('type', [
     helped: z.array(z.string()),
     savedAtMs: atMs,
   }),
-  z.strictObject({ type: z.literal('assigned'), assignment: assignmentSchema }),
+  z.strictObject({
+    type: z.literal('assigned'),
+    assignment: assignmentSchema,
+    marks: marksChoiceSchema.optional(),
+  }),
+  z.strictObject({ type: z.literal('zoned'), zone: zoneSchema }),
   z.strictObject({ type: z.literal('unassigned'), assignment: z.string() }),
   z.strictObject({ type: z.literal('launched'), learner, platformUser: z.string() }),
   /** Only in room 0. They count for the whole server. */
@@ -179,6 +210,7 @@ export const classEventSchema = z.discriminatedUnion('type', [
 
 export type ClassEvent = z.infer<typeof classEventSchema>;
 export type LearnerState = z.infer<typeof learnerSchema>;
+export type Zone = z.infer<typeof zoneSchema>;
 export type Poll = z.infer<typeof pollSchema>;
 
 /** Port: storage for the events of a class. */

@@ -1,9 +1,18 @@
 import type { InstructorMessage } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
+import { forAssistants } from '../people/assistants.ts';
 import { enrol, merge, rename } from '../people/enrolment.ts';
 import { type Connection, send } from '../people/members.ts';
 import { dismiss, remove, resetCode, restore } from '../people/removal.ts';
-import { assign, importHandIn, judge, readHandIn, unassign } from '../work/assignments.ts';
+import {
+  assign,
+  importHandIn,
+  judge,
+  readHandIn,
+  setTimeZone,
+  storeRecheck,
+  unassign,
+} from '../work/assignments.ts';
 import { backUp } from '../work/backup.ts';
 import type { ClassEvent } from './class-event.ts';
 import type { Room } from './room.ts';
@@ -28,6 +37,7 @@ export async function fromInstructor(
 ): Promise<unknown> {
   const { member } = connection;
   if (member.role !== 'instructor') return undefined;
+  if (member.isAssistant && !forAssistants.has(message.type)) throw new RejectedError('forbidden');
   if (isForDriver(message) && room.state.driver !== member.seat) {
     throw new RejectedError('not-driver');
   }
@@ -146,12 +156,16 @@ async function control(
 async function handleWork(room: Room, message: InstructorMessage): Promise<unknown> {
   switch (message.type) {
     case 'assign':
-      return await room.inTurn(() => assign(room, message.assignment));
+      return await room.inTurn(() => assign(room, message.assignment, message.marks));
+    case 'time-zone':
+      return await room.inTurn(() => setTimeZone(room, message.name));
     case 'unassign':
       return await room.inTurn(() => unassign(room, message.assignment));
     case 'grade':
-    case 'recheck':
+    case 'extend':
       return await room.inTurn(() => judge(room, message));
+    case 'recheck':
+      return await room.inTurn(() => storeRecheck(room, message));
     case 'read-hand-in':
       return await readHandIn(room, message);
     case 'import-hand-in':
@@ -197,13 +211,15 @@ async function purge(room: Room): Promise<void> {
   room.tellRoom();
 }
 
-/** The driver hands over. Anybody else can take over only when the driver is gone. */
+/** The driver hands over. Anybody else can take over only when the driver is gone, and an instructor from an assistant. */
 async function drive(room: Room, connection: Connection, seat: string): Promise<void> {
   const { member } = connection;
   const { instructors, driver } = room.view;
   const isOnline = (each: string | null) => instructors.some((one) => one.seat === each);
   if (member.role !== 'instructor' || !isOnline(seat)) return;
-  if (driver !== member.seat && isOnline(driver)) {
+  const isOutranked =
+    !member.isAssistant && instructors.some((one) => one.seat === driver && one.isAssistant);
+  if (driver !== member.seat && isOnline(driver) && !isOutranked) {
     throw new RejectedError('not-driver');
   }
   await room.record({ type: 'driver', seat });

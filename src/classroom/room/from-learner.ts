@@ -48,7 +48,12 @@ export async function fromLearner(
       // The results of an enrolled learner are the instructor's records.
       return await (room.state.learners.get(learner)?.isEnrolled ? remove : dismiss)(room, learner);
     case 'show-me':
-      await room.record({ type: 'helped', learner, place: `${message.lesson}#${message.step}` });
+      await room.record({
+        type: 'helped',
+        learner,
+        place: `${message.lesson}#${message.step}`,
+        atMs,
+      });
       confirmStored(connection, message.id);
       return room.tellAbout(learner);
     case 'sign-out':

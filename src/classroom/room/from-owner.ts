@@ -2,6 +2,7 @@ import type { OwnerMessage } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import { visibleText } from '../people/display-name.ts';
 import { send } from '../people/members.ts';
+import { moveIn, moveOut } from '../people/moving.ts';
 import { unseat } from '../people/removal.ts';
 import { assign } from '../work/assignments.ts';
 import { restoreBackup } from '../work/backup.ts';
@@ -34,6 +35,10 @@ async function manage(room: Room, message: OwnerMessage): Promise<unknown> {
       return await assign(room, message.assignment);
     case 'restore-backup':
       return await restoreBackup(room, message.text);
+    case 'move-out':
+      return await moveOut(room, message.learner);
+    case 'move-in':
+      return await moveIn(room, message.text);
     case 'reset-link':
       return await resetLink(room);
   }

@@ -2,11 +2,12 @@ import type { Lead, Settings } from '../messages/client-messages.ts';
 import type { PollView } from '../messages/server-messages.ts';
 import { Learners } from '../people/learners.ts';
 import type { Platform } from '../platforms/platform-schemas.ts';
-import type { Assignment } from '../work/work-schemas.ts';
-import type { ClassEvent, Poll } from './class-event.ts';
+import type { Assignment, Submission } from '../work/work-schemas.ts';
+import type { ClassEvent, Poll, Zone } from './class-event.ts';
 
 type OwnEventType =
   | 'learner'
+  | 'zoned'
   | 'hinted'
   | 'titled'
   | 'archived'
@@ -19,6 +20,9 @@ type OwnEventType =
 export class RoomState {
   readonly learners = new Learners();
   readonly assignments = new Map<string, Assignment>();
+  /** The assignments that somebody has launched from a learning platform. */
+  readonly launched = new Set<string>();
+  zone: Zone | undefined;
   platforms: readonly Platform[] = [];
   title = '';
   isArchived = false;
@@ -37,15 +41,20 @@ export class RoomState {
   timerEndsAtMs: number | null = null;
 
   replay(event: ClassEvent): void {
+    if (event.type === 'submitted') this.#noteLaunch(event.assignment, event.change);
     switch (event.type) {
       case 'learner':
         this.learners.put(event.state);
+        for (const entry of Object.entries(event.state.submissions)) this.#noteLaunch(...entry);
+        return;
+      case 'zoned':
+        this.zone = event.zone;
         return;
       case 'hinted':
         this.learners.hint(event);
         return;
       case 'assigned':
-        this.assignments.set(event.assignment.id, event.assignment);
+        this.#assign(event);
         return;
       case 'unassigned':
         this.assignments.delete(event.assignment);
@@ -66,6 +75,20 @@ export class RoomState {
       default:
         this.#replaySetting(event);
     }
+  }
+
+  #assign({
+    assignment,
+    marks = 'keep',
+  }: Extract<ClassEvent, { readonly type: 'assigned' }>): void {
+    const { id, points } = assignment;
+    const before = this.assignments.get(id)?.points ?? points;
+    if (before !== points) this.learners.changeMarks(id, marks, points / before);
+    this.assignments.set(id, assignment);
+  }
+
+  #noteLaunch(assignment: string, { activities, link }: Submission): void {
+    if (activities ?? link) this.launched.add(assignment);
   }
 
   #replaySetting(event: Exclude<ClassEvent, { readonly type: OwnEventType }>): void {
@@ -120,6 +143,7 @@ export class RoomState {
     if (this.code !== undefined) yield { type: 'code-changed', code: this.code };
     if (0 < this.platforms.length) yield { type: 'platforms', platforms: [...this.platforms] };
     if (this.title !== '') yield { type: 'titled', title: this.title };
+    if (this.zone !== undefined) yield { type: 'zoned', zone: this.zone };
     if (this.isArchived) yield { type: 'archived', isArchived: true };
     if (0 < this.linkEpoch) yield { type: 'link-reset', epoch: this.linkEpoch };
     yield { type: 'locked', isLocked: this.isLocked };

@@ -1,10 +1,11 @@
 import type { Disposable } from '../../base/disposable.ts';
 import { toHex } from '../../base/hex.ts';
-import { type Grade, gradesOf } from '../grades/grade.ts';
+import { forLearner, type Grade, gradesOf } from '../grades/grade.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import type {
   BoardView,
   ClassSummary,
+  InstructorView,
   LearnerView,
   RoomView,
 } from '../messages/server-messages.ts';
@@ -225,11 +226,13 @@ export class Room {
 
   get view(): RoomView {
     const { title, isArchived, code = '', isLocked, hasCluster, settings, driver } = this.state;
-    const seats = new Map<string, string>();
+    const seats = new Map<string, InstructorView>();
     for (const { member } of this.members.with('instructor')) {
-      if (member.role === 'instructor') seats.set(member.seat, member.name);
+      if (member.role !== 'instructor') continue;
+      const { seat, name, isAssistant } = member;
+      seats.set(seat, { seat, name, ...(isAssistant && { isAssistant }) });
     }
-    const instructors = [...seats].map(([seat, name]) => ({ seat, name }));
+    const instructors = [...seats.values()];
     const { brokers } = this.ports.cluster;
     const retentionMs = Number.isFinite(this.options.retentionMs) ? this.options.retentionMs : null;
     const removed = [...this.state.learners.all]
@@ -239,6 +242,7 @@ export class Room {
       title,
       isArchived,
       assignments: [...this.state.assignments.values()],
+      timeZone: this.state.zone?.name ?? null,
       launchKeys: Object.fromEntries(
         Array.from(this.state.assignments.keys(), (id) => [id, this.launchKeyOf(id)]),
       ),
@@ -274,7 +278,8 @@ export class Room {
     if (learner === undefined || learner.isRemoved) return undefined;
     const { tokenHash, deviceHashes, codeEpoch, userStem, isRemoved, checkIds, vote, ...rest } =
       learner;
-    const { restoredCode, passedAtMs, saved, submissions, platformUser, ...shown } = rest;
+    const { restoredCode, passedAtMs, saved, submissions, platformUser, ...results } = rest;
+    const { helpedAtMs, wronglyHelped, ...shown } = results;
     const isOnline = this.members.isOnline(id);
     return {
       ...shown,
@@ -286,15 +291,19 @@ export class Room {
   }
 
   gradesOf(learner: LearnerState): readonly Grade[] {
-    return gradesOf(learner, [...this.state.assignments.values()], this.options.formerSteps);
+    return gradesOf(learner, this.state, this.options.formerSteps);
   }
 
   tellGrades(id: string): void {
     const learner = this.state.learners.get(id);
     if (learner?.isWaiting !== false || this.state.assignments.size === 0) return;
     this.onGrades(id);
-    if (this.members.isOnline(id))
-      this.members.tellLearner(id, { type: 'grades', grades: this.gradesOf(learner) });
+    if (!this.members.isOnline(id)) return;
+    const grades = this.gradesOf(learner).flatMap((grade) => {
+      const assignment = this.state.assignments.get(grade.assignment);
+      return assignment ? forLearner(grade, assignment) : [];
+    });
+    this.members.tellLearner(id, { type: 'grades', grades });
   }
 
   learnerViews(): readonly LearnerView[] {

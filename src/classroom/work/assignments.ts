@@ -1,11 +1,13 @@
+import { checksumOf } from '../../course/checksum.ts';
 import { currentPlace, mayWithdraw } from '../grades/grade.ts';
+import { deadlinesOf } from '../grades/grade-words.ts';
 import type { InstructorMessage, LearnerRequest } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import { visibleText } from '../people/display-name.ts';
 import type { Room } from '../room/room.ts';
 import { learnerIn, readBlob, storeBlob } from './saved-files.ts';
 import { assignmentsMax, handInBytesMax, jsonBytes } from './work-limits.ts';
-import type { Assignment, HandInFiles, Submission } from './work-schemas.ts';
+import type { Assignment, HandInFiles, MarksChoice, Submission } from './work-schemas.ts';
 
 type Message<T> = Extract<InstructorMessage, { readonly type: T }>;
 
@@ -26,7 +28,7 @@ export function submissionIn(room: Room, { learner, assignment }: Work): Submiss
 }
 
 /** Adds an assignment, or changes the one with this id. */
-export async function assign(room: Room, given: Assignment): Promise<void> {
+export async function assign(room: Room, given: Assignment, marks?: MarksChoice): Promise<void> {
   const { assignments } = room.state;
   const assignment = {
     ...given,
@@ -34,10 +36,36 @@ export async function assign(room: Room, given: Assignment): Promise<void> {
     steps: [...new Set(given.steps)],
   };
   if (assignment.title === '') throw new RejectedError('bad-name');
+  if ((given.closesAtMs ?? Number.POSITIVE_INFINITY) < (given.dueAtMs ?? 0))
+    throw new RejectedError('invalid');
   if (!assignments.has(given.id) && assignmentsMax <= assignments.size)
     throw new RejectedError('too-many-assignments');
-  await room.record({ type: 'assigned', assignment });
+  await room.record({ type: 'assigned', assignment, ...(marks && { marks }) });
   tellAssignments(room);
+}
+
+export async function setTimeZone(room: Room, name: string): Promise<void> {
+  const sinceMs = room.state.zone?.sinceMs ?? room.ports.clock.nowMs();
+  await room.record({ type: 'zoned', zone: { name, sinceMs } });
+  if (0 < room.state.assignments.size) tellAssignments(room);
+  else room.tellRoom();
+}
+
+function refuseIfClosed(room: Room, work: Work): void {
+  const { extendedToMs } = submissionIn(room, work);
+  const { closesAtMs } = deadlinesOf(assignmentIn(room, work.assignment), extendedToMs);
+  if (closesAtMs !== null && closesAtMs < room.ports.clock.nowMs())
+    throw new RejectedError('closed');
+}
+
+/** Returns a hash of the programs, whatever they are named. Their output would differ with each run. */
+function digestOf(files: HandInFiles): { readonly digest?: string } {
+  const all = Object.values(files)
+    .flatMap(Object.values)
+    .flatMap(Object.entries<string>);
+  const programs = all.filter(([path]) => /\.([cm]?[jt]s|java)$/.test(path));
+  const texts = (0 < programs.length ? programs : all).map(([, text]) => text).sort();
+  return texts.length === 0 ? {} : { digest: checksumOf(texts).slice(0, 16) };
 }
 
 /** Deletes an assignment with its hand-ins and comments. Passed steps and edited files stay. */
@@ -59,7 +87,7 @@ function tellAssignments(room: Room): void {
   for (const { id } of room.state.learners.present) room.tellGrades(id);
 }
 
-/** Replaces the learner's hand-in. Its Re-check no longer counts then. */
+/** Replaces the learner's hand-in. */
 export async function handIn(
   room: Room,
   learner: string,
@@ -67,13 +95,14 @@ export async function handIn(
 ): Promise<void> {
   const work = { learner, assignment };
   const atMs = room.ports.clock.nowMs();
+  refuseIfClosed(room, work);
   room.spendOnFiles(learner, checkedSize(room, assignment, files));
   await storeBlob(room, files, (blob) => [
     submissionIn(room, work).handIn?.blob,
     {
       type: 'submitted',
       ...work,
-      change: { handIn: { blob, atMs, isImported: false }, rechecks: {} },
+      change: { handIn: { blob, atMs, isImported: false, ...digestOf(files) } },
     },
   ]);
   room.tellAbout(learner);
@@ -87,6 +116,7 @@ export async function withdraw(
 ): Promise<void> {
   const submission = submissionIn(room, { learner, assignment });
   const blob = submission.handIn?.blob;
+  refuseIfClosed(room, { learner, assignment });
   if (blob?.id !== id || !mayWithdraw(submission)) throw new RejectedError('conflict');
   await room.record({ type: 'withdrawn', learner, assignment, atMs: room.ports.clock.nowMs() });
   room.tellAbout(learner);
@@ -121,7 +151,7 @@ export async function importHandIn(room: Room, message: Message<'import-hand-in'
       {
         type: 'submitted',
         ...work,
-        change: { handIn: { blob, atMs, isImported: true }, rechecks: {} },
+        change: { handIn: { blob, atMs, isImported: true, ...digestOf(files) } },
       },
     ];
   });
@@ -132,19 +162,25 @@ export async function readHandIn(room: Room, work: Work): Promise<unknown> {
   return await readBlob(room, submissionIn(room, work).handIn?.blob);
 }
 
-/** Stores the instructor's points and comment, or the results of Re-check. */
-export async function judge(room: Room, message: Message<'grade' | 'recheck'>): Promise<void> {
+/** Stores the instructor's points and comment, or an extension. */
+export async function judge(room: Room, message: Message<'grade' | 'extend'>): Promise<void> {
   const { learner, assignment } = message;
-  const { handIn: stored } = submissionIn(room, message);
-  let change: Submission;
-  if (message.type === 'grade') change = { points: message.points, comment: message.comment };
-  else {
-    if (stored?.blob.id !== message.handIn) throw new RejectedError('conflict');
-    const { steps } = assignmentIn(room, assignment);
-    const results = message.results.filter(({ place }) => steps.includes(place));
-    change = { rechecks: Object.fromEntries(results.map(({ place, ...rest }) => [place, rest])) };
-    if (0 < results.length) change.wasRechecked = true;
-  }
+  submissionIn(room, message);
+  const change =
+    message.type === 'grade'
+      ? { points: message.points, comment: message.comment }
+      : { extendedToMs: message.dueAtMs };
   await room.record({ type: 'submitted', learner, assignment, change });
+  room.tellAbout(learner);
+}
+
+/** Stores the results of Re-check, if the hand-in is still the one that was run. */
+export async function storeRecheck(room: Room, message: Message<'recheck'>): Promise<void> {
+  const { learner, assignment, superseded = [] } = message;
+  if (submissionIn(room, message).handIn?.blob.id !== message.handIn)
+    throw new RejectedError('conflict');
+  const { steps } = assignmentIn(room, assignment);
+  const results = message.results.filter(({ place }) => steps.includes(place));
+  await room.record({ type: 'rechecked', learner, assignment, results, superseded });
   room.tellAbout(learner);
 }

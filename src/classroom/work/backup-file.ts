@@ -1,7 +1,8 @@
 import { z } from 'zod';
+import { isTimeZone } from '../grades/days-late.ts';
 import { settingsSchema } from '../messages/client-messages.ts';
 import { blobsOf } from '../people/learners.ts';
-import { learnerSchema } from '../room/class-event.ts';
+import { learnerSchema, zoneSchema } from '../room/class-event.ts';
 import { CheckedFileError, readCheckedFile, writeCheckedFile } from './checked-file.ts';
 import { assignmentsMax, handInBytesMax, jsonBytes } from './work-limits.ts';
 import { assignmentSchema, filesSchema, handInFilesSchema } from './work-schemas.ts';
@@ -12,6 +13,7 @@ const backupSchema = z.strictObject({
   title: z.string().max(80),
   isLocked: z.boolean(),
   settings: settingsSchema,
+  zone: zoneSchema.refine(({ name }) => isTimeZone(name)).optional(),
   assignments: z.array(assignmentSchema).max(assignmentsMax),
   learners: z
     .array(

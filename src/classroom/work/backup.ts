@@ -8,13 +8,19 @@ import { readBlob } from './saved-files.ts';
 import { backupBytesMax, jsonBytes } from './work-limits.ts';
 import type { StoredBlob } from './work-schemas.ts';
 
-/** Returns the class as the text of a file. It holds the personal codes, but no token. Call it in the room's turn. */
-export async function backUp(room: Room): Promise<string> {
-  const { title, isLocked, settings, assignments } = room.state;
+/**
+ * Returns the class as the text of a file, by default with all learners. It holds their personal codes, but no token.
+ * Call it in the room's turn.
+ */
+export async function backUp(
+  room: Room,
+  chosen: Iterable<LearnerState> = room.state.learners.all,
+): Promise<string> {
+  const { title, isLocked, settings, zone, assignments } = room.state;
   // A copy, because results arrive while the files are read.
   const learners: Backup['learners'] = JSON.parse(
     JSON.stringify(
-      Array.from(room.state.learners.all, (learner) => ({
+      Array.from(chosen, (learner) => ({
         ...signedOut(learner),
         restoredCode: room.codes.of(learner).slice(-14),
       })),
@@ -30,6 +36,7 @@ export async function backUp(room: Room): Promise<string> {
     title,
     isLocked,
     settings,
+    ...(zone && { zone }),
     assignments: [...assignments.values()],
     learners,
     blobs,
@@ -37,9 +44,9 @@ export async function backUp(room: Room): Promise<string> {
 }
 
 /** Also forgets where grades go. A forged backup could otherwise make the server send a platform's token anywhere. */
-function signedOut(learner: LearnerState): LearnerState {
+export function signedOut(learner: LearnerState): LearnerState {
   const submissions = Object.entries(learner.submissions).map(
-    ([id, { link, delivered, deliveryFailure, ...kept }]) => [id, kept],
+    ([id, { activities, link, delivered, deliveryFailure, ...kept }]) => [id, kept],
   );
   return {
     ...learner,
@@ -53,18 +60,14 @@ function signedOut(learner: LearnerState): LearnerState {
 export async function restoreBackup(room: Room, text: string): Promise<void> {
   if (0 < room.state.learners.size + room.state.assignments.size)
     throw new RejectedError('conflict');
-  const { title, isLocked, settings, assignments, learners, blobs } = read(text);
-  const moved = new Map<string, StoredBlob>();
-  for (const blob of learners.flatMap(blobsOf)) {
-    const stored =
-      moved.get(blob.id) ?? (await room.ports.blobs.put(JSON.stringify(blobs[blob.id])));
-    moved.set(blob.id, stored);
-    Object.assign(blob, stored);
-  }
+  const backup = checkedBackup(text);
+  const { title, isLocked, settings, zone, assignments, learners } = backup;
+  await storeFiles(room, backup);
   // After a crash, half a class stays archived and without a name.
   await room.record({ type: 'archived', isArchived: true });
   await room.record({ type: 'locked', isLocked });
   await room.record({ type: 'settings', settings });
+  if (zone) await room.record({ type: 'zoned', zone });
   for (const assignment of assignments) await room.record({ type: 'assigned', assignment });
   await Promise.all(
     learners.map((each) => room.record({ type: 'learner', state: signedOut(each) })),
@@ -73,7 +76,19 @@ export async function restoreBackup(room: Room, text: string): Promise<void> {
   await room.record({ type: 'archived', isArchived: false });
 }
 
-function read(text: string): Backup {
+/** Stores the files of a backup in this class, and makes its learners point to them. */
+export async function storeFiles(room: Room, { learners, blobs }: Backup): Promise<void> {
+  const moved = new Map<string, StoredBlob>();
+  for (const blob of learners.flatMap(blobsOf)) {
+    const stored =
+      moved.get(blob.id) ?? (await room.ports.blobs.put(JSON.stringify(blobs[blob.id])));
+    moved.set(blob.id, stored);
+    Object.assign(blob, stored);
+  }
+}
+
+/** Throws RejectedError. */
+export function checkedBackup(text: string): Backup {
   try {
     return readBackup(text);
   } catch (cause) {

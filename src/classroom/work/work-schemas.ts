@@ -28,33 +28,75 @@ export const assignmentSchema = z.strictObject({
   points: z.number().positive().max(1_000),
   dueAtMs: timeSchema.nullable(),
   countsHelped: z.boolean(),
+  /** Later results do not count, and later hand-ins are refused. */
+  closesAtMs: timeSchema.optional(),
+  /** The percentage of a step's points that each day late costs. */
+  latePercent: z.number().min(0).max(100).optional(),
+  /** Whether points, comments and re-checks are withheld from learners and learning platforms. */
+  isHidden: z.boolean().optional(),
+});
+
+/** What happens to the instructor's marks when an assignment's points change. */
+export const marksChoiceSchema = z.enum(['keep', 'scale', 'clear']);
+
+const recheckSchema = z.strictObject({
+  passed: z.boolean(),
+  found: z.string(),
+  /** A failure of another hand-in than the current one. */
+  isEarlier: z.boolean().optional(),
+  /** Release f787ccfa had dropped this failure. */
+  wasDropped: z.boolean().optional(),
+});
+
+/** One activity of a learning platform that wants a learner's grade, and what it has received. */
+const activitySchema = z.strictObject({
+  link: gradeLinkSchema,
+  /** From `scoreKeyOf`. */
+  delivered: z.string().optional(),
+  /** The id of the hand-in that the platform has counted as an attempt. */
+  attempt: z.string().optional(),
+  failure: z.string().optional(),
 });
 
 /** Where the store keeps a text. The id is new for each version. */
 export const blobSchema = z.strictObject({ id: z.string(), offset: z.number(), bytes: z.number() });
 
-/** What a class keeps about one learner's work on one assignment, apart from the passed steps. */
+/**
+ * What a class keeps about one learner's work on one assignment, apart from the passed steps. Logs and backups hold
+ * this type and `Assignment`, so a new field of either must be optional.
+ */
 export const submissionSchema = z.strictObject({
   handIn: z
-    .strictObject({ blob: blobSchema, atMs: timeSchema, isImported: z.boolean() })
+    .strictObject({
+      blob: blobSchema,
+      atMs: timeSchema,
+      isImported: z.boolean(),
+      /** Equal for hand-ins with identical programs. */
+      digest: z.string().optional(),
+    })
     .optional(),
   withdrawnAtMs: timeSchema.optional(),
   /** Whether Re-check has judged this hand-in or an earlier one. */
   wasRechecked: z.boolean().optional(),
-  /** The results of Re-check for this hand-in, by step. */
-  rechecks: z
-    .record(placeSchema, z.strictObject({ passed: z.boolean(), found: z.string() }))
-    .optional(),
+  /** By step: the results of Re-check for this hand-in, and the failures that still stand. */
+  rechecks: z.record(placeSchema, recheckSchema).optional(),
+  /** The steps that the last Re-check could not judge, because its lab failed. */
+  unchecked: z.array(placeSchema).optional(),
   /** The instructor's points replace those of the steps. */
   points: z.number().nullable().optional(),
   comment: z.string().optional(),
+  /** This learner's own due date. */
+  extendedToMs: timeSchema.nullable().optional(),
+  activities: z.array(activitySchema).optional(),
+  /** The only activity, as release f787ccfa stored it. Read all three with `activitiesOf`. */
   link: gradeLinkSchema.optional(),
-  /** The score that the platform has accepted last, from `scoreKeyOf`. */
   delivered: z.string().optional(),
   deliveryFailure: z.string().optional(),
 });
 
 export type Assignment = z.infer<typeof assignmentSchema>;
+export type MarksChoice = z.infer<typeof marksChoiceSchema>;
+export type Activity = z.infer<typeof activitySchema>;
 export type StoredBlob = z.infer<typeof blobSchema>;
 export type Submission = z.infer<typeof submissionSchema>;
 export type HandInFiles = z.infer<typeof handInFilesSchema>;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import {
+  instructorToken,
   lesson,
   MemoryLog,
   type TestBrowser,
@@ -7,6 +8,8 @@ import {
 } from '../../testing/classroom/test-classroom.ts';
 import { assignmentGradebook } from '../grades/assignment-rows.ts';
 import { gradebookCsv } from '../grades/gradebook-files.ts';
+import { canvasGradebook, moodleGradebook } from '../grades/platform-gradebooks.ts';
+import { stakesOf } from '../grades/stakes.ts';
 import { readHandInFile, writeHandInFile } from './hand-in-file.ts';
 import type { SavedLesson } from './saved-files.ts';
 
@@ -140,7 +143,7 @@ test('a learner and a projector get no grade or file of another learner', async 
   expect(JSON.stringify([bo.received, projector.received])).not.toContain('secret');
 });
 
-test('a new hand-in ends the Re-check of the old one', async () => {
+test('a new hand-in ends the passed Re-check of the old one', async () => {
   const { instructor, ada, workOf, gradeOf } = await openTerm();
   await pass(ada, 'a');
   await ada.ask(handInWith('first'));
@@ -274,4 +277,120 @@ test('a hand-in file is read however it is spaced, and refused with the reason o
     'damaged',
   );
   expect(() => readHandInFile(text.replace('"version":1', '"version":2'))).toThrow('newer');
+});
+
+test('a failed Re-check stands through a new hand-in and a lab failure, until its step is judged again', async () => {
+  const { instructor, ada, workOf, gradeOf } = await openTerm();
+  const recheck = (
+    results: { place: string; passed: boolean | null; found: string }[],
+    superseded: string[] = [],
+  ) =>
+    instructor.ask({
+      type: 'recheck',
+      ...workOf('Ada'),
+      handIn: gradeOf(ada)!.handIn!.id,
+      results,
+      superseded,
+    });
+  for (const step of ['a', 'b']) await pass(ada, step);
+  await ada.ask(handInWith('broken'));
+  await recheck([a, b].map((place) => ({ place, passed: false, found: 'crash' })));
+  await ada.ask(handInWith('broken'));
+  expect(gradeOf(ada)).toMatchObject({ points: 0, recheck: 'waiting' });
+  expect(gradeOf(ada)).not.toHaveProperty('corrections');
+  await recheck([{ place: b, passed: null, found: '' }]);
+  expect(gradeOf(ada)).toMatchObject({ points: 0, recheck: 'unchecked' });
+  await recheck([{ place: b, passed: true, found: '' }], [a]);
+  expect(gradeOf(ada)).toMatchObject({ points: 6.67, sources: ['reported', 'rechecked', null] });
+  expect(gradeOf(ada)).not.toHaveProperty('recheck');
+});
+
+test('a stored merge that took away a step, and a stored day too many, are corrected and listed', async () => {
+  const log = new MemoryLog();
+  const { room, instructor, ada, bo, assignment, workOf } = await openTerm(log);
+  const dueAtMs = Date.parse('2026-10-31T20:00-04:00');
+  await instructor.ask({ type: 'assign', assignment: { ...assignment, dueAtMs } });
+  room.clock.jumpTo(Date.parse('2026-11-01T19:30-05:00'));
+  await pass(ada, 'a');
+  await bo.say({ type: 'at', lesson, step: 'a' });
+  log.events.push(
+    { type: 'helped', learner: workOf('Bo').learner, place: a },
+    { type: 'merged', learner: workOf('Ada').learner, from: workOf('Bo').learner },
+  );
+  room.clock.advance(dayMs);
+  const page = (await TestRoom.open(log, {}, room.clock)).browser();
+  await page.say({
+    type: 'teach',
+    token: instructorToken,
+    seat: 's',
+    name: '',
+    timeZone: 'America/New_York',
+  });
+  expect(page.last('teaching')?.learners[0]?.grades[0]?.corrections).toEqual([
+    { reason: 'passedAlone', before: 0, after: 3.33 },
+    { reason: 'calendarDays', before: 2, after: 1 },
+  ]);
+});
+
+test('a moved learner joins the entry on the new roster, with files and a scaled mark', async () => {
+  const { room, instructor, ada, assignment, workOf } = await openTerm();
+  await pass(ada, 'a');
+  await ada.ask(handInWith('mine'));
+  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 9, comment: '' });
+  const person = { id: '007', name: 'Ada' };
+  await instructor.ask({ type: 'rename', learner: workOf('Ada').learner, person });
+  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  const colleague = await other.teach();
+  await colleague.ask({ type: 'enrol', people: [person] });
+  await colleague.ask({ type: 'assign', assignment: { ...assignment, id: 'b2', points: 20 } });
+  const text = String(
+    await (await room.own()).ask({ type: 'move-out', learner: workOf('Ada').learner }),
+  );
+  await (await other.own()).ask({ type: 'move-in', text });
+  expect(instructor.last('room')?.room.removed).toMatchObject([{ name: 'Ada' }]);
+  expect((await other.teach()).last('teaching')?.learners).toMatchObject([
+    { passed: [a], grades: [{ assignment: 'b2', points: 18 }] },
+  ]);
+  const work = { learner: colleague.idOf('Ada'), assignment: 'b2' };
+  expect(await colleague.ask({ type: 'read-hand-in', ...work })).toEqual(handInWith('mine').files);
+});
+
+test('hand-ins with identical programs share a digest, whatever their output', async () => {
+  const { room, ada, bo, gradeOf } = await openTerm();
+  const cy = await room.join('Cy');
+  for (const [learner, program, output] of [
+    [ada, 'x', '1'],
+    [bo, 'x', '2'],
+    [cy, 'y', '1'],
+  ] as const) {
+    const worker1 = { '/home/learner/A.ts': program, '/home/learner/output.txt': output };
+    await learner.ask({ type: 'hand-in', assignment: 'a1', files: { [lesson]: { worker1 } } });
+  }
+  const digests = [ada, bo, cy].map((each) => gradeOf(each)?.handIn?.digest);
+  expect(digests.map((each) => digests.indexOf(each))).toEqual([0, 0, 2]);
+});
+
+test('Show me costs the points of open steps, and the gradebook has the forms of Canvas and Moodle', async () => {
+  const { room, instructor, ada, assignment, workOf, gradeOf } = await openTerm();
+  await pass(ada, 'a');
+  const stakes = (changes: object) => stakesOf([{ ...assignment, ...changes }], [gradeOf(ada)!], 5);
+  expect(stakes({ points: 9 })).toEqual({ [b]: 3, [c]: 3 });
+  expect([stakes({ countsHelped: true }), stakes({ closesAtMs: 4 })]).toEqual([{}, {}]);
+  await instructor.ask({
+    type: 'rename',
+    learner: workOf('Ada').learner,
+    person: { id: '007', name: 'Ada' },
+  });
+  const { learners } = (await room.teach()).last('teaching')!;
+  const assignments = [{ ...assignment, title: 'Lab' }];
+  expect(canvasGradebook(learners, assignments).map(String)).toEqual([
+    'Student,ID,SIS User ID,SIS Login ID,Section,Lab',
+    'Points Possible,,,,,10',
+    'Ada,,007,,,3.33',
+    'Bo,,,,,',
+  ]);
+  expect(moodleGradebook(learners, assignments).map(String)).toEqual([
+    'ID number,Full name,Lab,Lab (Feedback)',
+    '007,Ada,3.33,',
+  ]);
 });

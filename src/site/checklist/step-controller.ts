@@ -3,6 +3,7 @@ import type { Step } from '../../course/lesson.ts';
 import { withPassedStep } from '../../course/progress.ts';
 import { fill, textsIn } from '../../ui/translate.ts';
 import { readClassItem } from '../classroom/class-token.ts';
+import { pointCostWarning } from '../classroom/point-cost.ts';
 import type { Strings } from '../i18n/en.ts';
 import type { StepWords } from '../i18n/step-words.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
@@ -88,6 +89,7 @@ export class StepController {
       return await this.#runChecks(signal);
     };
     await this.#refuseIfShowMeIsOff();
+    if (!(await this.#acceptsCost([this.step.id]))) return;
     let result = await this.#catchUp(signal, false)
       .then(() => solve(false))
       .catch(() => undefined);
@@ -103,6 +105,7 @@ export class StepController {
 
   async catchUp(signal: AbortSignal): Promise<void> {
     await this.#refuseIfShowMeIsOff();
+    if (!(await this.#acceptsCost())) return;
     await this.#catchUp(signal, true);
     await this.check(signal);
   }
@@ -113,6 +116,7 @@ export class StepController {
     const earlier = lesson.lab.steps.slice(0, lesson.lab.steps.indexOf(this.step));
     // New machines get the solutions of the earlier steps.
     if (earlier.some(({ id }) => !ticked.has(id))) await this.#refuseIfShowMeIsOff();
+    if (!(await this.#acceptsCost())) return;
     this.#say(words.retrying, signal);
     await lab.retry(this.step.id, { signal, onStep: await this.#announcer(signal) });
     const result = { outcome: 'retried', message: words.retried } as const;
@@ -132,6 +136,18 @@ export class StepController {
       this.#say(fill(this.#page.words.showingEarlier, { title }), signal);
       if (!ticked.has(id)) tellShown(id);
     };
+  }
+
+  /** Asks first if the solutions of these steps, and of the earlier ones that are not ticked, would cost points. */
+  async #acceptsCost(stepIds: readonly string[] = []): Promise<boolean> {
+    const { lesson } = this.#page;
+    const ticked = await this.#page.showProgress();
+    const earlier = lesson.lab.steps.slice(0, lesson.lab.steps.indexOf(this.step));
+    const open = earlier.flatMap(({ id }) => (ticked.has(id) ? [] : id));
+    const warning = pointCostWarning(lesson, [...open, ...stepIds]);
+    if (warning === undefined || confirm(warning)) return true;
+    this.update({ result: undefined });
+    return false;
   }
 
   async #refuseIfShowMeIsOff(): Promise<void> {

@@ -2,7 +2,7 @@ import { storageName } from '../site-url.ts';
 
 /**
  * What a browser keeps about its class: the token, the learner's id, the user name in the cluster, the other servers,
- * the passed steps that it has taken from the server, whether Show me is off, and all classes to which it is signed in. After a
+ * the passed steps that it has taken from the server, whether Show me is off, the points that it would cost, and all classes to which it is signed in. After a
  * sign-out, `left-by` names the learner whose work is still here.
  */
 type ClassItem =
@@ -12,6 +12,7 @@ type ClassItem =
   | 'servers'
   | 'ticks'
   | 'show-me'
+  | 'stakes'
   | 'classes'
   | 'left-by';
 
@@ -24,7 +25,15 @@ export function readClassToken(): string | undefined {
 export function storeClassToken(token: string | undefined): void {
   storeClassItem('token', token);
   if (token === undefined)
-    for (const item of ['learner', 'user', 'servers', 'ticks', 'show-me', 'classes'] as const)
+    for (const item of [
+      'learner',
+      'user',
+      'servers',
+      'ticks',
+      'show-me',
+      'stakes',
+      'classes',
+    ] as const)
       storeClassItem(item, undefined);
 }
 

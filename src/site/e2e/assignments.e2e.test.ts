@@ -73,7 +73,9 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await ada.getByText('85 of 10 points').waitFor();
   expect(await ada.getByRole('button', { name: 'Withdraw' }).count()).toBe(0);
   await click(owner, 'Grades');
-  await owner.getByRole('cell', { name: /^\d{4}-\d\d-\d\d \d\d:\d\d$/ }).waitFor();
+  await owner.getByRole('button', { name: /^85 \d+ d late$/ }).click();
+  await owner.getByText('How the points add up').click();
+  await owner.getByRole('row', { name: 'Instructor’s mark, which counts 85' }).waitFor();
 });
 
 test('an assignment is copied to another class once, and a restore asks about a class that is here', async () => {

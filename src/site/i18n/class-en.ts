@@ -151,6 +151,27 @@ export const classEn = {
   notWithdrawn: 'The class has not confirmed this. Try again when the connection is back.',
   overdue: 'overdue',
   overdueCount: '{count} overdue',
+  verified: 'verified',
+  reported: 'passed',
+  helped: 'with Show me',
+  rechecked: 're-checked',
+  refuted: 'failed Re-check',
+  afterClosing: 'after closing',
+  notPassed: 'not passed',
+  latePenalty: 'Late penalty',
+  latePercent: '{percent} % a day',
+  fromSteps: 'Points from the steps',
+  instructorsMark: 'Instructor’s mark, which counts',
+  howItAddsUp: 'How the points add up',
+  extendedTo: 'extended to {time}',
+  closes: 'closes {time}',
+  isClosed: 'This assignment is closed. Later work does not count.',
+  marksHidden: '{max} points, marks not released yet',
+  recheckWaiting: 'Your new hand-in is waiting for a Re-check. Until then, earlier failures stand.',
+  recheckUnchecked:
+    'The instructor’s lab could not check your program. That has cost you no points.',
+  handInLateSure:
+    'The due date has passed. Programs that are re-checked in this hand-in lose {percent} % of their points for each day late. Hand in anyway?',
 } as const;
 
 export type ClassTexts = Readonly<Record<keyof typeof classEn, string>>;

@@ -3,7 +3,7 @@ import { Classroom } from '../../classroom/classroom.ts';
 import type { ClientMessage, RequestMessage } from '../../classroom/messages/client-messages.ts';
 import { framesOf } from '../../classroom/messages/long-message.ts';
 import type { ServerMessage } from '../../classroom/messages/server-messages.ts';
-import type { Score } from '../../classroom/platforms/platform-schemas.ts';
+import type { GradeLink, Score } from '../../classroom/platforms/platform-schemas.ts';
 import type { ClassEvent, EventLog } from '../../classroom/room/class-event.ts';
 import type { ClassCluster, ClassLearner, RoomOptions } from '../../classroom/room/room-ports.ts';
 import type { BlobStore, StoredBlob } from '../../classroom/work/work-schemas.ts';
@@ -80,30 +80,43 @@ export class RecordedCluster implements ClassCluster {
   }
 }
 
+/** A class that starts again has its files, and must not repeat its random ids. */
+interface Surroundings {
+  readonly blobs?: MemoryBlobs;
+  readonly seed?: number;
+}
+
 /** A class in virtual time. */
 export class TestRoom {
   readonly clock: VirtualClock;
   readonly scheduler: VirtualScheduler;
   readonly cluster = new RecordedCluster();
-  readonly blobs = new MemoryBlobs();
+  readonly blobs: MemoryBlobs;
   /** Stands for the learning platforms. */
-  sendScore: (score: Score) => Promise<void> = () => Promise.reject(new Error('HTTP 503'));
+  sendScore: (score: Score, link: GradeLink) => Promise<void> = () =>
+    Promise.reject(new Error('HTTP 503'));
   readonly classroom: Classroom;
 
-  private constructor(log: EventLog, options: Partial<RoomOptions>, clock: VirtualClock) {
+  private constructor(
+    log: EventLog,
+    options: Partial<RoomOptions>,
+    clock: VirtualClock,
+    { blobs = new MemoryBlobs(), seed = 4 }: Surroundings,
+  ) {
     this.clock = clock;
+    this.blobs = blobs;
     this.scheduler = new VirtualScheduler(clock);
-    const { scheduler, cluster, blobs } = this;
+    const { scheduler, cluster } = this;
     const address = { room: 0, roomCount: 1 };
     const host = {
       classCount: 1,
       addClass: () => Promise.resolve(1),
-      sendScore: (_: unknown, score: Score) => this.sendScore(score),
+      sendScore: (link: GradeLink, score: Score) => this.sendScore(score, link),
     };
     const ports = {
       clock,
       scheduler,
-      random: new SeededRandom(4),
+      random: new SeededRandom(seed),
       log,
       cluster,
       address,
@@ -118,8 +131,9 @@ export class TestRoom {
     log: EventLog = new MemoryLog(),
     options: Partial<RoomOptions> = {},
     clock = new VirtualClock(),
+    surroundings: Surroundings = {},
   ): Promise<TestRoom> {
-    const room = new TestRoom(log, options, clock);
+    const room = new TestRoom(log, options, clock, surroundings);
     await room.classroom.open();
     return room;
   }
@@ -144,6 +158,15 @@ export class TestRoom {
     const instructor = this.browser();
     await instructor.say({ type: 'teach', token: instructorToken, seat, name });
     return instructor;
+  }
+
+  async assist(): Promise<TestBrowser> {
+    const instructor = await this.teach();
+    const token = instructor.last('teaching')?.assistantToken ?? '';
+    instructor.disconnect();
+    const assistant = this.browser();
+    await assistant.say({ type: 'teach', token, seat: 'assistant', name: '' });
+    return assistant;
   }
 }
 

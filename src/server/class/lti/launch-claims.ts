@@ -27,6 +27,9 @@ const claimsSchema = z.object({
   aud: z.union([z.string(), z.array(z.string())]),
   azp: z.string().nullish(),
   name: z.string().nullish(),
+  given_name: z.string().nullish().catch(undefined),
+  family_name: z.string().nullish().catch(undefined),
+  email: z.string().nullish().catch(undefined),
   message_type: z.literal('LtiResourceLinkRequest'),
   version: z.literal('1.3.0'),
   deployment_id: z.string(),
@@ -58,7 +61,11 @@ export function readLaunch(payload: object, deployments: readonly Platform[]): L
     key: claims.custom?.assignment ?? inAddress ?? '',
     issuer,
     subject,
-    name: claims.name ?? '',
+    name:
+      claims.name ||
+      `${claims.given_name ?? ''} ${claims.family_name ?? ''}`.trim() ||
+      claims.email ||
+      '',
     // A platform leaves a variable as it is if it has no value for it.
     number: number.startsWith('$') ? '' : number,
     link:

@@ -83,10 +83,7 @@ async function respond(
   const params = await paramsOf(request);
   if (params === undefined) return void response.writeHead(413, { connection: 'close' }).end();
   const tool = await options.tool();
-  if (route === '/lti/keys') {
-    const keys = JSON.stringify(await tool.publicKeys());
-    return void response.writeHead(200, { 'content-type': 'application/json' }).end(keys);
-  }
+  if (route === '/lti/keys') return await sendKeys(response, tool, params.get('format'));
   // A cookie ties a launch to the browser that has begun it. A platform's form sends cookies only with https.
   const isSecure = site.startsWith('https:');
   const cookieOf = (state: string) => `__Host-lti-${state}=1`;
@@ -106,6 +103,18 @@ async function respond(
     throw new LaunchError('not-valid');
   const launch = await tool.verify(rooms.platforms, params.get('id_token') ?? '', state);
   response.writeHead(303, { location: `${site}/class#${await signIn(rooms, launch)}` }).end();
+}
+
+async function sendKeys(
+  response: ServerResponse,
+  tool: LtiTool,
+  format: string | null,
+): Promise<void> {
+  const [type, body] =
+    format === 'pem'
+      ? ['text/plain', await tool.publicKeyPem()]
+      : ['application/json', JSON.stringify(await tool.publicKeys())];
+  response.writeHead(200, { 'content-type': type }).end(body);
 }
 
 /** Returns the fragment for the join page. */

@@ -1,4 +1,4 @@
-import { createHmac, randomBytes, randomUUID } from 'node:crypto';
+import { createHmac, createPublicKey, randomBytes, randomUUID } from 'node:crypto';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import {
   calculateJwkThumbprint,
@@ -11,13 +11,15 @@ import {
   SignJWT,
 } from 'jose';
 import { z } from 'zod';
-import type {
-  GradeLink,
-  Launch,
-  Platform,
-  Score,
+import {
+  type GradeLink,
+  type Launch,
+  type Platform,
+  PlatformError,
+  type Score,
 } from '../../../classroom/platforms/platform-schemas.ts';
 import { LaunchError, readLaunch, scoreScope } from './launch-claims.ts';
+import { reasonIn, scoreBody } from './score-messages.ts';
 
 const loginMsMax = 600_000;
 const requestMsMax = 10_000;
@@ -30,6 +32,10 @@ export class LtiTool {
   /** The states that have led to a launch, with their expiry. */
   readonly #used = new Map<string, number>();
   readonly #keySets = new Map<string, ReturnType<typeof createRemoteJWKSet>>();
+  /** By token URL and client. */
+  readonly #tokens = new Map<string, { readonly token: string; readonly expiresAtMs: number }>();
+  /** The timestamps of the last second's scores, by activity and user. */
+  readonly #scoredAtMs = new Map<string, number>();
   #key: Promise<JWK> | undefined;
 
   constructor(keyPath: string) {
@@ -39,6 +45,12 @@ export class LtiTool {
   async publicKeys(): Promise<{ readonly keys: readonly unknown[] }> {
     const { kty, n, e, kid } = await this.#privateKey();
     return { keys: [{ kty, n, e, kid, alg: 'RS256', use: 'sig' }] };
+  }
+
+  /** For a platform that cannot fetch the keys. */
+  async publicKeyPem(): Promise<string> {
+    const key = createPublicKey({ key: { ...(await this.#privateKey()) }, format: 'jwk' });
+    return String(key.export({ type: 'spki', format: 'pem' }));
   }
 
   #privateKey(): Promise<JWK> {
@@ -110,21 +122,31 @@ export class LtiTool {
     return readLaunch(payload, fitting);
   }
 
-  /** Rejects with an Error that names the step that has failed. */
+  /** Rejects with an Error that names the step that has failed, and the platform's reason. */
   async sendScore(platform: Platform, link: GradeLink, score: Score): Promise<void> {
+    try {
+      await this.#postScore(platform, link, score);
+    } catch (error) {
+      if (!(error instanceof PlatformError)) throw error;
+      // The class has accepted the hand-in, so its grade counts even if Canvas allows no further attempt.
+      const isOutOfAttempts =
+        score.isNewAttempt && error.status === 422 && /attempts/.test(error.message);
+      if (error.status === 401) this.#tokens.delete(`${platform.tokenUrl} ${platform.clientId}`);
+      else if (!isOutOfAttempts) throw error;
+      await this.#postScore(
+        platform,
+        link,
+        isOutOfAttempts ? { ...score, isNewAttempt: false } : score,
+      );
+    }
+  }
+
+  async #postScore(platform: Platform, link: GradeLink, score: Score): Promise<void> {
     const token = await this.#accessToken(platform);
     // Moodle's addresses have a query, which must stay at the end.
     const url = new URL(link.lineItem);
     url.pathname = `${url.pathname.replace(/\/$/, '')}/scores`;
-    const body = JSON.stringify({
-      userId: link.subject,
-      scoreGiven: score.points,
-      scoreMaximum: score.pointsMax,
-      comment: score.comment || undefined,
-      timestamp: new Date().toISOString(),
-      activityProgress: 'Completed',
-      gradingProgress: 'FullyGraded',
-    });
+    const body = JSON.stringify(scoreBody(link, score, this.#timestampFor(link)));
     const headers = {
       authorization: `Bearer ${token}`,
       'content-type': 'application/vnd.ims.lis.v1.score+json',
@@ -132,7 +154,20 @@ export class LtiTool {
     await (await post('score', url.href, { headers, body })).body?.cancel();
   }
 
+  /** Moodle compares whole seconds, and refuses a score that is not later than the last one. */
+  #timestampFor({ lineItem, subject }: GradeLink): number {
+    const nowMs = Date.now();
+    for (const [old, atMs] of this.#scoredAtMs)
+      if (atMs + 1_000 < nowMs) this.#scoredAtMs.delete(old);
+    const key = `${lineItem} ${subject}`;
+    const atMs = Math.max(nowMs, (this.#scoredAtMs.get(key) ?? 0) + 1_000);
+    this.#scoredAtMs.set(key, atMs);
+    return atMs;
+  }
+
   async #accessToken({ clientId, tokenUrl }: Platform): Promise<string> {
+    const known = this.#tokens.get(`${tokenUrl} ${clientId}`);
+    if (known !== undefined && Date.now() + requestMsMax < known.expiresAtMs) return known.token;
     const key = await this.#privateKey();
     const assertion = await new SignJWT({
       iss: clientId,
@@ -153,8 +188,12 @@ export class LtiTool {
     const json = await (await post('access token', tokenUrl, { body }))
       .json()
       .catch(() => undefined);
-    const { data } = z.object({ access_token: z.string().regex(/^[!-~]+$/) }).safeParse(json);
+    const { data } = z
+      .object({ access_token: z.string().regex(/^[!-~]+$/), expires_in: z.number().catch(0) })
+      .safeParse(json);
     if (data === undefined) throw new Error('access token: the response has none');
+    const expiresAtMs = Date.now() + 1_000 * data.expires_in;
+    this.#tokens.set(`${tokenUrl} ${clientId}`, { token: data.access_token, expiresAtMs });
     return data.access_token;
   }
 }
@@ -175,8 +214,8 @@ async function post(what: string, url: string, init: RequestInit): Promise<Respo
     },
   );
   if (response.ok) return response;
-  await response.body?.cancel();
-  throw new Error(`${what}: HTTP ${response.status}`);
+  const { status } = response;
+  throw new PlatformError(`${what}: HTTP ${status} ${await reasonIn(response)}`.trim(), status);
 }
 
 async function readOrMakeKey(path: string): Promise<JWK> {

@@ -1,17 +1,18 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { gradeIn } from '../../../classroom/grades/assignment-rows.ts';
 import type { Grade } from '../../../classroom/grades/grade.ts';
+import { deadlinesOf } from '../../../classroom/grades/grade-words.ts';
 import type { Assignment } from '../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
-import { readOutline } from '../../frame/outline.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { siteUrl } from '../../site-url.ts';
-import { assignable } from '../lesson-index.ts';
+import { GradeAccount } from '../grade-account.tsx';
 import { Button, timeText } from '../shared-views.tsx';
 import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
 import { pathOfStep } from '../work/drill-work.ts';
 import { listOf } from '../work/file-list.ts';
+import { lessonTitle, loadTitles, stepTitle } from './course-titles.ts';
 import { fileSync, namesOf } from './file-sync.ts';
 import { membership } from './membership.ts';
 import { texts } from './texts.ts';
@@ -31,6 +32,7 @@ async function handIn({ id, steps }: Assignment): Promise<string> {
     { type: 'hand-in', assignment: id, files },
     30_000,
   );
+  if (outcome === 'closed') return texts.isClosed;
   if (outcome !== 'stored') return outcome === 'too-fast' ? texts.handInLater : texts.notHandedIn;
   const names = namesOf(Object.values(files).flatMap((each) => Object.keys(listOf(each)))) || '–';
   const rest = leftOut.length === 0 ? '' : fill(texts.handInLeftOut, { names: namesOf(leftOut) });
@@ -45,6 +47,7 @@ async function withdraw(assignment: string, id: string): Promise<string> {
     handIn: id,
   });
   if (outcome === 'stored') return texts.withdrawn;
+  if (outcome === 'closed') return texts.isClosed;
   return outcome === 'conflict' ? texts.withdrawRefused : texts.notWithdrawn;
 }
 
@@ -56,7 +59,6 @@ function Lessons({
   readonly steps: readonly string[];
   readonly passed: readonly string[];
 }): VNode {
-  const known = [...readOutline(), ...assignable];
   return (
     <ul>
       {lessonsOf(steps).map((lesson) => {
@@ -65,7 +67,7 @@ function Lessons({
         return (
           <li key={lesson}>
             <a href={siteUrl(`${lang}/${pathOfStep(open[0] ?? lesson, membership.owner)}`)}>
-              {known.find(({ id }) => id === lesson)?.title ?? lesson}
+              {lessonTitle(lesson)}
             </a>{' '}
             <small>
               {own.length - open.length}/{own.length}
@@ -77,7 +79,11 @@ function Lessons({
   );
 }
 
-function Feedback({ grade: { findings, handIn, comment } }: { readonly grade: Grade }): VNode {
+function Feedback({
+  grade: { findings, handIn, comment, recheck },
+}: {
+  readonly grade: Grade;
+}): VNode {
   return (
     <>
       {findings.map((found) => (
@@ -85,19 +91,61 @@ function Feedback({ grade: { findings, handIn, comment } }: { readonly grade: Gr
           {fill(texts.recheckFailed, { found })}
         </p>
       ))}
+      {recheck && <p>{recheck === 'waiting' ? texts.recheckWaiting : texts.recheckUnchecked}</p>}
       {handIn?.isOld && <p data-trouble="true">{texts.handInIsOld}</p>}
       {comment && <blockquote class="class-comment">{comment}</blockquote>}
     </>
   );
 }
 
+function Terms({
+  assignment,
+  grade,
+}: {
+  readonly assignment: Assignment;
+  readonly grade: Grade | undefined;
+}): VNode {
+  const { dueAtMs, closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+  const { points: max, latePercent: percent, isHidden } = assignment;
+  const terms = [
+    dueAtMs !== null &&
+      fill(dueAtMs === assignment.dueAtMs ? texts.due : texts.extendedTo, {
+        time: timeText(dueAtMs),
+      }),
+    dueAtMs !== null && percent && `${texts.latePenalty} ${fill(texts.latePercent, { percent })}`,
+    closesAtMs !== null && fill(texts.closes, { time: timeText(closesAtMs) }),
+  ];
+  return (
+    <p>
+      <strong>
+        {fill(isHidden ? texts.marksHidden : texts.pointsOf, { points: grade?.points ?? 0, max })}
+      </strong>{' '}
+      <small>{terms.filter(Boolean).join(' · ')}</small>
+    </p>
+  );
+}
+
+/** Returns the questions that the learner has to confirm before a hand-in. */
+function questionsFor(assignment: Assignment, grade: Grade | undefined): readonly string[] {
+  const { dueAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+  const { latePercent: percent } = assignment;
+  const isLate = dueAtMs !== null && dueAtMs < membership.nowMs.value;
+  return [
+    grade?.handIn ? texts.handInAgainSure : [],
+    grade?.sources.some(Boolean) ? [] : texts.handInEmptySure,
+    isLate && percent ? fill(texts.handInLateSure, { percent }) : [],
+  ].flat();
+}
+
 export function AssignmentCard({ assignment }: { readonly assignment: Assignment }): VNode {
   const [news, setNews] = useState('');
-  const { title, steps, points, dueAtMs } = assignment;
+  useEffect(loadTitles, []);
+  const { title, steps } = assignment;
   const grade = gradeIn({ grades: membership.grades.value }, assignment);
+  const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+  const isClosed = closesAtMs !== null && closesAtMs < membership.nowMs.value;
   const send = async () => {
-    if (grade?.handIn && !confirm(texts.handInAgainSure)) return;
-    if (!grade?.sources.some(Boolean) && !confirm(texts.handInEmptySure)) return;
+    if (!questionsFor(assignment, grade).every((question) => confirm(question))) return;
     setNews(texts.handingIn);
     setNews(await handIn(assignment));
   };
@@ -110,21 +158,27 @@ export function AssignmentCard({ assignment }: { readonly assignment: Assignment
       <h2>
         {title} {membership.isOverdue(assignment) && <mark>{texts.overdue}</mark>}
       </h2>
-      <p>
-        <strong>{fill(texts.pointsOf, { points: grade?.points ?? 0, max: points })}</strong>{' '}
-        {dueAtMs !== null && <small>{fill(texts.due, { time: timeText(dueAtMs) })}</small>}
-      </p>
+      <Terms assignment={assignment} grade={grade} />
       <Lessons steps={steps} passed={steps.filter((_, at) => grade?.sources[at])} />
       {!assignment.countsHelped && <small>{texts.showMeEarnsNothing}</small>}
+      {!assignment.isHidden && grade && (
+        <details>
+          <summary>{texts.howItAddsUp}</summary>
+          <GradeAccount assignment={assignment} grade={grade} titleOf={stepTitle} />
+        </details>
+      )}
       {grade && <Feedback grade={grade} />}
+      {isClosed && <p>{texts.isClosed}</p>}
       <p class="class-actions">
         <Button
           kind="primary"
           label={texts.handIn}
-          disabled={news === texts.handingIn}
+          disabled={isClosed || news === texts.handingIn}
           onClick={send}
         />
-        {grade?.handIn?.mayWithdraw && <Button label={texts.withdraw} onClick={takeBack} />}
+        {!isClosed && grade?.handIn?.mayWithdraw && (
+          <Button label={texts.withdraw} onClick={takeBack} />
+        )}
         {grade?.handIn && (
           <small>{fill(texts.handedIn, { time: timeText(grade.handIn.atMs) })}</small>
         )}

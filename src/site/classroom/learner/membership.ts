@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { gradeIn } from '../../../classroom/grades/assignment-rows.ts';
 import { isOverdue } from '../../../classroom/grades/grade-words.ts';
+import { stakesOf } from '../../../classroom/grades/stakes.ts';
 import type {
   BoardView,
   HintView,
@@ -110,6 +111,7 @@ class Membership {
         this.connection.close();
         storeClassItem('user', undefined);
         storeClassItem('show-me', undefined);
+        storeClassItem('stakes', undefined);
         this.me.value = undefined;
         this.board.value = undefined;
         this.#interrupt(
@@ -134,9 +136,11 @@ class Membership {
         return;
       case 'assignments':
         this.assignments.value = message.assignments;
+        this.#storeStakes();
         return;
       case 'grades':
         this.grades.value = message.grades;
+        this.#storeStakes();
         return;
       case 'hint':
         this.hint.value = message.hint;
@@ -167,6 +171,12 @@ class Membership {
       default:
       // Other messages are for instructors.
     }
+  }
+
+  #storeStakes(): void {
+    if (readClassToken() !== this.token) return;
+    const stakes = stakesOf(this.assignments.value, this.grades.value, this.nowMs.value);
+    storeClassItem('stakes', JSON.stringify(stakes));
   }
 
   #share(state: MessageOf<'sharing'>): void {

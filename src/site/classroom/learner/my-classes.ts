@@ -23,5 +23,6 @@ export function activateClass({ token, learner, user }: MyClass): void {
   storeClassToken(token);
   storeClassItem('learner', learner);
   storeClassItem('user', user);
-  for (const item of ['ticks', 'show-me', 'left-by'] as const) storeClassItem(item, undefined);
+  for (const item of ['ticks', 'show-me', 'stakes', 'left-by'] as const)
+    storeClassItem(item, undefined);
 }

@@ -46,7 +46,12 @@ function restore({ text, title }: Checked): '' | (() => Promise<string>) {
     (each) => each.title === title && 0 < each.learnerCount && !each.isArchived,
   );
   if (isHere && !confirm(texts.restoreAgainSure)) return '';
-  return () => owning.add({ type: 'restore-backup', text });
+  const copy = fill(texts.restoredTitle, {
+    title: title.slice(0, 50),
+    day: new Date().toLocaleDateString('sv'),
+  });
+  const renaming = isHere ? [{ type: 'name-class', title: copy } as const] : [];
+  return () => owning.add({ type: 'restore-backup', text }, ...renaming);
 }
 
 export function Restore(): VNode {

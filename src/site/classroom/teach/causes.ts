@@ -8,6 +8,8 @@ export const causes: Readonly<Record<Outcome, string>> = {
   invalid: texts.invalid,
   full: texts.full,
   'not-driver': texts.notDriver,
+  forbidden: texts.forbidden,
+  closed: texts.invalid,
   'unknown-learner': texts.unknownLearner,
   'bad-name': texts.badName,
   'number-taken': texts.numberTaken,

@@ -1,13 +1,17 @@
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { assignmentGradebook, assignmentRows } from '../../../classroom/grades/assignment-rows.ts';
+import { assignmentGradebook } from '../../../classroom/grades/assignment-rows.ts';
 import { resultsOf, toCsv } from '../../../classroom/grades/class-results.ts';
 import type { ClassLesson } from '../../../classroom/grades/current-steps.ts';
 import { type GradeRows, gradebook, pointRows } from '../../../classroom/grades/gradebook.ts';
+import { canvasGradebook, moodleGradebook } from '../../../classroom/grades/platform-gradebooks.ts';
+import { fill } from '../../../ui/translate.ts';
 import { download } from '../../islands/download.ts';
 import { lessons, placeTitle } from '../lesson-index.ts';
 import { Button, sortableTime } from '../shared-views.tsx';
 import { downloadSheet } from './download-sheet.ts';
+import { Corrections, GradeTable, gradeDetails, HardestSteps } from './grade-table.tsx';
+import { Search } from './selection.tsx';
 import { teaching, type ViewProps } from './teaching.ts';
 import { TextTable } from './text-table.tsx';
 import { texts } from './texts.ts';
@@ -19,7 +23,8 @@ const countsHelped = signal(false);
 /** Whether the instructor wants points for lessons although the class has assignments. */
 const isByLesson = signal(false);
 
-export function GradesTab({ view: { learners, room, nowMs } }: ViewProps): VNode {
+export function GradesTab({ view }: ViewProps): VNode {
+  const { learners, room, nowMs } = view;
   const begun = new Set(
     learners.flatMap(({ passed }) => passed.map((place) => place.split('#')[0])),
   );
@@ -38,73 +43,90 @@ export function GradesTab({ view: { learners, room, nowMs } }: ViewProps): VNode
     <>
       <div class="teach-main">
         <section class="teach-card">
+          <div class="class-actions">
+            {byAssignment && <Search />}
+            {0 < assignments.length && (
+              <Button
+                label={texts.byLesson}
+                isPressed={isByLesson.value}
+                onClick={() => (isByLesson.value = !isByLesson.value)}
+              />
+            )}
+          </div>
+          {byAssignment ? (
+            <GradeTable view={view} />
+          ) : (
+            <TextTable rows={pointRows(learners, grading)} />
+          )}
+          <small>{byAssignment ? texts.assignmentGradesUse : texts.gradesUse}</small>
+        </section>
+      </div>
+      {(byAssignment && gradeDetails({ view })) ?? (
+        <aside class="teach-side" aria-label={texts.gradesTab}>
+          <Corrections view={view} />
           <Downloads
+            view={view}
             rows={() =>
               byAssignment
                 ? assignmentGradebook(learners, byAssignment)
                 : gradebook(learners, grading)
             }
           />
-          <TextTable
-            rows={
-              byAssignment ? assignmentRows(learners, byAssignment) : pointRows(learners, grading)
-            }
-          />
-          <small>{byAssignment ? texts.assignmentGradesUse : texts.gradesUse}</small>
-        </section>
-      </div>
-      <aside class="teach-side" aria-label={texts.whatCounts}>
-        <h2>{texts.whatCounts}</h2>
-        {0 < assignments.length && (
-          <p class="class-actions">
-            <Button
-              label={texts.assignmentsTab}
-              isPressed={!isByLesson.value}
-              onClick={() => (isByLesson.value = false)}
-            />
-            <Button
-              label={texts.byLesson}
-              isPressed={isByLesson.value}
-              onClick={() => (isByLesson.value = true)}
-            />
-          </p>
-        )}
-        {!byAssignment && <LessonChoice counts={counts} />}
-      </aside>
+          <HardestSteps view={view} />
+          {!byAssignment && <LessonChoice counts={counts} />}
+        </aside>
+      )}
     </>
   );
 }
 
-function Downloads({ rows }: { rows(): GradeRows }): VNode {
+function Downloads({ view: { learners, room }, rows }: ViewProps & { rows(): GradeRows }): VNode {
+  const { assignments } = room;
   const results = () => resultsOf(teaching.stored.values());
+  const forMoodle = async () => {
+    await downloadSheet('moodle', 'csv', moodleGradebook(learners, assignments));
+    const count = learners.filter(({ number }) => number === '').length;
+    if (0 < count) teaching.notice.value = fill(texts.moodleLeftOut, { count });
+  };
   return (
-    <div class="class-actions">
-      <Button
-        kind="primary"
-        label={texts.gradebookAsXlsx}
-        onClick={() => downloadSheet('gradebook', 'xlsx', rows())}
-      />
-      <Button
-        label={texts.gradebookAsCsv}
-        onClick={() => downloadSheet('gradebook', 'csv', rows())}
-      />
-      <Button
-        kind="quiet"
-        label={texts.resultsAsCsv}
-        onClick={() => download('class.csv', toCsv(results()))}
-      />
-      <Button
-        kind="quiet"
-        label={texts.resultsAsJson}
-        onClick={() => download('class.json', JSON.stringify(results(), null, 2))}
-      />
-    </div>
+    <>
+      <h2>{texts.downloads}</h2>
+      <div class="class-actions">
+        <Button
+          kind="primary"
+          label={texts.gradebookAsXlsx}
+          onClick={() => downloadSheet('gradebook', 'xlsx', rows())}
+        />
+        <Button
+          label={texts.gradebookAsCsv}
+          onClick={() => downloadSheet('gradebook', 'csv', rows())}
+        />
+        {0 < assignments.length && (
+          <>
+            <Button
+              label={texts.forCanvas}
+              onClick={() => downloadSheet('canvas', 'csv', canvasGradebook(learners, assignments))}
+            />
+            <Button label={texts.forMoodle} onClick={forMoodle} />
+          </>
+        )}
+        <Button
+          label={texts.resultsAsCsv}
+          onClick={() => download('class.csv', toCsv(results()))}
+        />
+        <Button
+          label={texts.resultsAsJson}
+          onClick={() => download('class.json', JSON.stringify(results(), null, 2))}
+        />
+      </div>
+    </>
   );
 }
 
 function LessonChoice({ counts }: { counts(lesson: ClassLesson): boolean }): VNode {
   return (
     <>
+      <h2>{texts.whatCounts}</h2>
       <label class="class-check">
         <input
           type="checkbox"

@@ -43,7 +43,15 @@ function Driver({ view: { room } }: ViewProps): VNode | null {
         <Action label={texts.takeOver} message={{ type: 'drive', seat: teaching.seat }} />
       </p>
     );
-  if (driver.seat !== teaching.seat) return <p>{fill(texts.leads, { name: driver.name })}</p>;
+  if (driver.seat !== teaching.seat)
+    return (
+      <p>
+        {fill(texts.leads, { name: driver.name })}{' '}
+        {driver.isAssistant && !teaching.isAssistant && (
+          <Action label={texts.takeOver} message={{ type: 'drive', seat: teaching.seat }} />
+        )}
+      </p>
+    );
   const others = room.instructors.filter((each) => each !== driver);
   if (others.length === 0) return null;
   return (

@@ -18,6 +18,13 @@ class Owning {
   readonly classes = signal<Readonly<Record<number, ClassSummary>>>({});
   readonly #rooms: { readonly connection: ClassConnection; readonly entered: Promise<void> }[] = [];
 
+  /** The open classes other than the one that the page shows. */
+  get others(): readonly ClassSummary[] {
+    return Object.values(this.classes.value).filter(
+      ({ room, isArchived }) => room !== (teaching.room ?? 0) && !isArchived,
+    );
+  }
+
   /** Connects the first `count` rooms. */
   follow(count: number): void {
     while (this.#rooms.length < count) this.#connect(this.#rooms.length);
@@ -44,14 +51,26 @@ class Owning {
     return causes[reply?.outcome ?? 'lost'];
   }
 
-  /** Adds a class, and sends it its first request. Resolves like `request`. */
-  async add(first: OwnerMessage): Promise<string> {
+  /** Moves a learner of the page's class to another one. Resolves like `request`. */
+  async move(learner: string, to: number): Promise<string> {
+    const { connection } = this.#rooms[teaching.room ?? 0] ?? {};
+    const reply = await connection?.request({ type: 'move-out', learner }, patienceMs);
+    if (typeof reply?.result !== 'string') return causes[reply?.outcome ?? 'lost'];
+    return await this.request(to, { type: 'move-in', text: reply.result });
+  }
+
+  /** Adds a class, and sends it its first requests. Resolves like `request`. */
+  async add(...first: readonly OwnerMessage[]): Promise<string> {
     const reply = await this.#rooms[0]?.connection.request({ type: 'add-class' }, patienceMs);
     if (reply === undefined) return texts.notConfirmed;
     if (typeof reply.result !== 'number') return causes[reply.outcome];
     this.follow(reply.result + 1);
     await this.#rooms[reply.result]?.entered;
-    return await this.request(reply.result, first);
+    for (const message of first) {
+      const cause = await this.request(reply.result, message);
+      if (cause !== '') return cause;
+    }
+    return '';
   }
 }
 

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import type { Platform } from '../../../classroom/platforms/platform-schemas.ts';
 import { siteAddress } from '../../site-url.ts';
 import { type Fields, TextToCopy } from '../shared-views.tsx';
@@ -27,6 +28,7 @@ export function Platforms(): VNode {
       <TextToCopy label={texts.loginAddress} text={`${siteAddress()}/lti/login`} />
       <TextToCopy label={texts.redirectAddress} text={`${siteAddress()}/lti/launch`} />
       <TextToCopy label={texts.keysAddress} text={`${siteAddress()}/lti/keys`} />
+      <PublicKey />
       {platforms.map((each) => (
         <p key={keyOf(each)} class="class-actions">
           <strong>{keyOf(each)}</strong>
@@ -53,5 +55,21 @@ export function Platforms(): VNode {
         ))}
       </RequestForm>
     </>
+  );
+}
+
+/** By default, Moodle fetches no keys from a private address or from a port other than 80 and 443. */
+function PublicKey(): VNode {
+  const [pem, setPem] = useState('');
+  useEffect(() => {
+    fetch(`${siteAddress()}/lti/keys?format=pem`)
+      .then(async (response) => setPem(response.ok ? await response.text() : ''))
+      .catch(() => undefined);
+  }, []);
+  return (
+    <label hidden={pem === ''}>
+      {texts.publicKey}
+      <textarea readOnly rows={2} value={pem} onFocus={(event) => event.currentTarget.select()} />
+    </label>
   );
 }

@@ -5,14 +5,16 @@ import { siteAddress } from '../../site-url.ts';
 import { Button } from '../shared-views.tsx';
 import { downloadSheet } from './download-sheet.ts';
 import type { LearnerProps } from './learner-panel.tsx';
+import { MoveLearner } from './move-learner.tsx';
 import { Action, RequestForm } from './requests.tsx';
 import { RosterImport } from './roster-import.tsx';
 import { Search, SidePanel, searched, selection } from './selection.tsx';
-import type { ViewProps } from './teaching.ts';
+import { teaching, type ViewProps } from './teaching.ts';
 import { texts } from './texts.ts';
 
 /** The people of the class and their personal codes. */
 export function RosterTab({ view }: ViewProps): VNode {
+  if (teaching.isAssistant) return <AssistantsRoster view={view} />;
   const shown = searched(view.learners);
   const learner = view.learners.find(({ id }) => id === selection.value.learner);
   return (
@@ -66,11 +68,27 @@ export function RosterTab({ view }: ViewProps): VNode {
   );
 }
 
+function AssistantsRoster({ view }: ViewProps): VNode {
+  return (
+    <div class="teach-main is-wide">
+      <section class="teach-card">
+        <div class="class-actions">
+          <Search />
+        </div>
+        <div class="teach-scroll">
+          <People view={view} />
+        </div>
+      </section>
+    </div>
+  );
+}
+
 function People({ view: { learners, waiting, room } }: ViewProps): VNode {
+  const mayChange = !teaching.isAssistant;
   const row = (
     { id, number, name }: RoomView['removed'][number],
     state: string,
-    actions: VNode,
+    actions: VNode | false,
   ) => (
     <tr key={id}>
       <td>{number}</td>
@@ -96,7 +114,9 @@ function People({ view: { learners, waiting, room } }: ViewProps): VNode {
             texts.atDoor,
             <>
               <Action label={texts.admit} message={{ type: 'admit', learner: each.id }} />{' '}
-              <Action label={texts.remove} message={{ type: 'remove', learner: each.id }} />
+              {mayChange && (
+                <Action label={texts.remove} message={{ type: 'remove', learner: each.id }} />
+              )}
             </>,
           ),
         )}
@@ -104,21 +124,25 @@ function People({ view: { learners, waiting, room } }: ViewProps): VNode {
           row(
             each,
             each.isOnline ? texts.online : texts.offline,
-            <Button label={texts.edit} onClick={() => (selection.value = { learner: each.id })} />,
+            mayChange && (
+              <Button label={texts.edit} onClick={() => (selection.value = { learner: each.id })} />
+            ),
           ),
         )}
         {room.removed.map((each) =>
           row(
             each,
             texts.removed,
-            <>
-              <Action label={texts.restore} message={{ type: 'restore', learner: each.id }} />{' '}
-              <Action
-                label={texts.erase}
-                sure={fill(texts.eraseSure, each)}
-                message={{ type: 'erase', learner: each.id }}
-              />
-            </>,
+            mayChange && (
+              <>
+                <Action label={texts.restore} message={{ type: 'restore', learner: each.id }} />{' '}
+                <Action
+                  label={texts.erase}
+                  sure={fill(texts.eraseSure, each)}
+                  message={{ type: 'erase', learner: each.id }}
+                />
+              </>
+            ),
           ),
         )}
       </tbody>
@@ -179,6 +203,7 @@ function PersonPanel({
           </select>
         </label>
       </RequestForm>
+      {teaching.isOwner && <MoveLearner learner={learner} name={name} />}
       <p class="class-actions">
         <Action label={texts.remove} message={{ type: 'remove', learner }} />
         <small>{texts.removeUse}</small>

@@ -1,10 +1,12 @@
 import type { VNode } from 'preact';
 import type { InstructorMessage } from '../../../classroom/messages/client-messages.ts';
 import { fill } from '../../../ui/translate.ts';
-import type { Fields } from '../shared-views.tsx';
+import { lang } from '../../i18n/page-language.ts';
+import { siteAddress } from '../../site-url.ts';
+import { type Fields, TextToCopy } from '../shared-views.tsx';
 import { BackUp } from './backup-views.tsx';
 import { Action, linesOf, RequestForm } from './requests.tsx';
-import type { ViewProps } from './teaching.ts';
+import { teaching, type ViewProps } from './teaching.ts';
 import { texts } from './texts.ts';
 
 function readSettings(field: Fields): InstructorMessage | string {
@@ -62,6 +64,14 @@ export function SettingsTab({ view }: ViewProps): VNode {
           {texts.showMeOff}
         </label>
       </RequestForm>
+      <h2>{texts.assistants}</h2>
+      <TextToCopy
+        label={texts.assistantsLink}
+        text={`${siteAddress()}/${lang}/class/teach/#${teaching.assistantToken}`}
+      />
+      <small>{texts.assistantsUse}</small>
+      <h2>{texts.timeZone}</h2>
+      <TimeZone name={view.room.timeZone ?? 'UTC'} />
       <h2>{texts.data}</h2>
       <BackUp title={view.room.title} />
       <p>
@@ -73,5 +83,23 @@ export function SettingsTab({ view }: ViewProps): VNode {
         <Action label={texts.purge} sure={texts.purgeSure} message={{ type: 'purge' }} />
       </p>
     </div>
+  );
+}
+
+function TimeZone({ name }: { readonly name: string }): VNode {
+  return (
+    <RequestForm
+      label={texts.setTimeZone}
+      read={(field) => ({ type: 'time-zone', name: field('zone') })}
+    >
+      <label>
+        {texts.timeZoneUse}
+        <select name="zone">
+          {[...new Set([name, 'UTC', ...Intl.supportedValuesOf('timeZone')])].map((each) => (
+            <option key={each}>{each}</option>
+          ))}
+        </select>
+      </label>
+    </RequestForm>
   );
 }

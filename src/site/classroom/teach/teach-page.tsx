@@ -27,6 +27,12 @@ const tabs = {
   settingsTab: SettingsTab,
   classesTab: ClassesTab,
 };
+const assistantsTabs: readonly (keyof typeof tabs)[] = [
+  'liveTab',
+  'rosterTab',
+  'assignmentsTab',
+  'gradesTab',
+];
 const tab = signal<keyof typeof tabs>('liveTab');
 
 function openTab(name: keyof typeof tabs): void {
@@ -35,9 +41,9 @@ function openTab(name: keyof typeof tabs): void {
 }
 
 function Header({ view: { room, waiting } }: ViewProps): VNode {
-  const { linkToken, seat, observerToken, timer, isOwner } = teaching;
-  const names = (Object.keys(tabs) as (keyof typeof tabs)[]).filter(
-    (name) => isOwner || name !== 'classesTab',
+  const { linkToken, seat, observerToken, timer, isOwner, isAssistant } = teaching;
+  const names = (Object.keys(tabs) as (keyof typeof tabs)[]).filter((name) =>
+    isAssistant ? assistantsTabs.includes(name) : isOwner || name !== 'classesTab',
   );
   return (
     <header class="teach-bar">
@@ -59,6 +65,7 @@ function Header({ view: { room, waiting } }: ViewProps): VNode {
           </button>
         ))}
       </nav>
+      {isAssistant && <small>{texts.assistant}</small>}
       <Countdown timer={timer} texts={texts} />
       <code>{siteAddress().replace('http://', '')}/class</code>
       {room.isLocked ? (

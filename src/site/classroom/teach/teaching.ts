@@ -42,7 +42,9 @@ class Teaching {
   readonly seat = readSeat();
   observerToken = '';
   linkToken = '';
+  assistantToken = '';
   isOwner = false;
+  isAssistant = false;
   /** The class that the owner has opened in this tab, as `<room> <token>`. */
   readonly #opened = tabNote('opened');
   /** The learners with the step ids under which their results are stored. */
@@ -54,7 +56,14 @@ class Teaching {
   readonly notice = signal('');
   readonly timer = new ClassTimer();
   readonly connection: ClassConnection = new ClassConnection({
-    entry: () => ({ type: 'teach', token: this.token, seat: this.seat, name: '', room: this.room }),
+    entry: () => ({
+      type: 'teach',
+      token: this.token,
+      seat: this.seat,
+      name: '',
+      room: this.room,
+      timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+    }),
     onMessage: (message) => this.#receive(message),
     onLost: (wasOpen) => {
       this.trouble.value = wasOpen ? texts.lost : texts.noClass;
@@ -126,7 +135,9 @@ class Teaching {
         this.#room = message.room;
         this.observerToken = message.observerToken;
         this.linkToken = message.linkToken;
+        this.assistantToken = message.assistantToken;
         this.isOwner = message.isOwner;
+        this.isAssistant = message.isAssistant;
         this.trouble.value = '';
         break;
       case 'learners':

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeSteps } from './judge-steps.ts';
+import { judgePatiently, judgeSteps } from './judge-steps.ts';
 
 const program = { file: '/home/learner/A.ts', send: [], expect: [] };
 const step = (id: string, run: string) => ({
@@ -24,5 +24,40 @@ test.each([
     expect(Object.fromEntries([...results].map(([id, { passed }]) => [id, passed]))).toEqual(
       expected,
     );
+  },
+);
+
+test('an outdated check has no say while the later one could not run', async () => {
+  const steps = [step('one', ''), step('two', 'sed -i s/a/b/ ~/A.ts')];
+  const results = await judgeSteps(steps, async (_, id) => ({
+    passed: id === 'one' ? false : null,
+    found: '',
+  }));
+  expect([...results.values()].map(({ passed }) => passed)).toEqual([null, null]);
+});
+
+const trials = {
+  passes: { passed: true, found: '', hasTimedOut: false },
+  fails: { passed: false, found: '', hasTimedOut: false },
+  slow: { passed: false, found: '', hasTimedOut: true },
+  lost: { passed: null, found: '', hasTimedOut: false },
+};
+
+test.each([
+  [['fails'], 'slow', false],
+  [['lost'], 'passes', null],
+  [['slow', 'passes'], 'slow', true],
+  [['slow', 'slow'], 'passes', false],
+  [['slow', 'slow'], 'slow', null],
+  [['slow', 'slow'], 'lost', null],
+] as const)(
+  'a program that is %j where the solution %s has passed: %s',
+  async (runs, solution, passed) => {
+    const left = [...runs];
+    const verdict = await judgePatiently(
+      async () => trials[left.shift()!],
+      async () => trials[solution],
+    );
+    expect([verdict.passed, left]).toEqual([passed, []]);
   },
 );

@@ -4,16 +4,13 @@ import type { Assignment } from '../../../../classroom/work/work-schemas.ts';
 import type { Fields } from '../../shared-views.tsx';
 import { owning, titleOf } from '../owning.ts';
 import { RequestForm } from '../requests.tsx';
-import { teaching } from '../teaching.ts';
 import { texts } from '../texts.ts';
 
 /** Copies an assignment to another class. Only the server's owner has rights in both. */
 export function AssignmentCopy({ assignment }: { readonly assignment: Assignment }): VNode {
   useEffect(() => owning.follow(1), []);
   const classes = Object.values(owning.classes.value);
-  const others = classes.filter(
-    ({ room, isArchived }) => room !== (teaching.room ?? 0) && !isArchived,
-  );
+  const { others } = owning;
   if (others.length === 0)
     return <p>{classes.length === classes[0]?.classCount ? texts.noOtherClass : texts.wait}</p>;
   const read = (field: Fields) => async () => {

@@ -1,15 +1,17 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { gradeIn } from '../../../../classroom/grades/assignment-rows.ts';
 import type { ClassLesson } from '../../../../classroom/grades/current-steps.ts';
 import { assignmentStepsMax } from '../../../../classroom/work/work-limits.ts';
-import type { Assignment } from '../../../../classroom/work/work-schemas.ts';
+import type { Assignment, MarksChoice } from '../../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { newMessageId } from '../../class-connection.ts';
 import { assignable, placeTitle } from '../../lesson-index.ts';
-import { type Fields, sortableTime, timeText } from '../../shared-views.tsx';
+import { type Fields, timeText } from '../../shared-views.tsx';
 import { Action, RequestForm } from '../requests.tsx';
 import { teaching } from '../teaching.ts';
 import { texts } from '../texts.ts';
+import { TimeField, timeIn } from './time-field.tsx';
 
 interface FormProps {
   /** Undefined for a new one. */
@@ -20,12 +22,16 @@ interface FormProps {
 const allSteps = assignable.flatMap(({ id, steps }) => steps.map((step) => `${id}#${step.id}`));
 
 function readFields(field: Fields): Omit<Assignment, 'id' | 'steps'> {
+  const closesAtMs = timeIn(field('closes'));
+  const latePercent = Number(field('penalty'));
   return {
     title: field('title'),
     points: Number(field('points')),
-    // The whole minute counts as in time.
-    dueAtMs: field('due') === '' ? null : new Date(field('due')).getTime() + 59_999,
+    dueAtMs: timeIn(field('due')),
     countsHelped: field('helped') === 'on',
+    ...(closesAtMs !== null && { closesAtMs }),
+    ...(0 < latePercent && { latePercent }),
+    ...(field('hidden') === 'on' && { isHidden: true }),
   };
 }
 
@@ -37,11 +43,18 @@ export function AssignmentForm({ assignment, onSaved }: FormProps): VNode {
     const steps = [...chosen].sort((a, b) => allSteps.indexOf(a) - allSteps.indexOf(b));
     if (steps.length === 0 || assignmentStepsMax < steps.length)
       return fill(texts.stepCount, { max: assignmentStepsMax });
-    const { dueAtMs } = readFields(field);
+    const { dueAtMs, closesAtMs, latePercent } = readFields(field);
+    if (closesAtMs && dueAtMs && closesAtMs < dueAtMs) return texts.closesTooEarly;
+    if (latePercent && dueAtMs === null) return texts.penaltyNeedsDue;
     const isPast = dueAtMs !== null && dueAtMs < Date.now() && dueAtMs !== assignment?.dueAtMs;
     if (isPast && !confirm(fill(texts.pastDueSure, { time: timeText(dueAtMs) }))) return '';
     return async () => {
-      await teaching.ask({ type: 'assign', assignment: { id, steps, ...readFields(field) } });
+      const marks = (field('marks') || 'keep') as MarksChoice;
+      await teaching.ask({
+        type: 'assign',
+        assignment: { id, steps, ...readFields(field) },
+        marks,
+      });
       onSaved(id);
       return '';
     };
@@ -79,6 +92,8 @@ export function AssignmentForm({ assignment, onSaved }: FormProps): VNode {
 
 function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
   const { title = '', points = 10, dueAtMs = null, countsHelped = false } = assignment ?? {};
+  const { closesAtMs, latePercent, isHidden = false } = assignment ?? {};
+  const [typed, setTyped] = useState(points);
   return (
     <>
       <label>
@@ -96,23 +111,64 @@ function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
             max={1000}
             step={0.5}
             defaultValue={`${points}`}
+            onInput={(event) => setTyped(Number(event.currentTarget.value) || points)}
           />
         </label>
-        <label>
-          {texts.dueDate}
-          <input
-            name="due"
-            type="datetime-local"
-            max="2099-12-30T00:00"
-            defaultValue={dueAtMs === null ? '' : sortableTime(dueAtMs).replace(' ', 'T')}
-          />
-        </label>
+        <TimeField label={texts.dueDate} name="due" atMs={dueAtMs} />
       </div>
-      <label class="class-check">
-        <input type="checkbox" name="helped" defaultChecked={countsHelped} />
-        {texts.countsHelped}
-      </label>
+      {assignment && typed !== points && <MarksQuestion assignment={assignment} points={typed} />}
+      <details open={Boolean(latePercent ?? closesAtMs ?? (isHidden || countsHelped))}>
+        <summary>{texts.moreRules}</summary>
+        <div class="class-stack">
+          <div class="teach-pair">
+            <label>
+              {texts.penaltyPercent}
+              <input
+                name="penalty"
+                type="number"
+                min={0}
+                max={100}
+                step={0.1}
+                defaultValue={`${latePercent ?? ''}`}
+              />
+            </label>
+            <TimeField label={texts.closingTime} name="closes" atMs={closesAtMs} />
+          </div>
+          <label class="class-check">
+            <input type="checkbox" name="helped" defaultChecked={countsHelped} />
+            {texts.countsHelped}
+          </label>
+          <label class="class-check">
+            <input type="checkbox" name="hidden" defaultChecked={isHidden} />
+            {texts.hideMarks}
+          </label>
+        </div>
+      </details>
     </>
+  );
+}
+
+/** Asks what new points mean for the marks that were given by hand. The form cannot be saved without an answer. */
+function MarksQuestion({
+  assignment,
+  points,
+}: {
+  readonly assignment: Assignment;
+  readonly points: number;
+}): VNode | null {
+  const { learners = [] } = teaching.view.value ?? {};
+  const count = learners.filter((each) => gradeIn(each, assignment)?.isOverridden).length;
+  if (count === 0) return null;
+  return (
+    <fieldset class="teach-question">
+      <legend>{fill(texts.marksQuestion, { count })}</legend>
+      {(['scale', 'keep', 'clear'] as const).map((choice) => (
+        <label key={choice} class="class-check">
+          <input type="radio" name="marks" value={choice} required />
+          {fill(texts[`${choice}Marks`], { from: assignment.points, to: points })}
+        </label>
+      ))}
+    </fieldset>
   );
 }
 

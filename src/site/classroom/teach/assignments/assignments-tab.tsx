@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { gradeIn } from '../../../../classroom/grades/assignment-rows.ts';
 import type { Grade } from '../../../../classroom/grades/grade.ts';
 import { handInText, isOverdue, sourcesText } from '../../../../classroom/grades/grade-words.ts';
+import type { LearnerView } from '../../../../classroom/messages/server-messages.ts';
 import type { Assignment } from '../../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { siteAddress } from '../../../site-url.ts';
@@ -23,22 +24,35 @@ const chosen = signal('');
 export function AssignmentsTab({ view }: ViewProps): VNode {
   const { assignments } = view.room;
   const assignment = assignments.find(({ id }) => id === chosen.value) ?? assignments.at(-1);
+  const mayEdit = !teaching.isAssistant;
   return (
     <>
       <div class="teach-main">
         <div class="class-actions">
           {assignment && <Choice assignments={assignments} assignment={assignment} />}
-          {assignment && (
+          {assignment?.isHidden &&
+            (mayEdit ? (
+              <Action
+                label={texts.releaseMarks}
+                sure={texts.releaseSure}
+                message={{ type: 'assign', assignment: { ...assignment, isHidden: false } }}
+              />
+            ) : (
+              <small>{texts.marksAreHidden}</small>
+            ))}
+          {assignment && mayEdit && (
             <Button label={texts.edit} onClick={() => (selection.value = { form: 'edit' })} />
           )}
           {assignment && teaching.isOwner && (
             <Button label={texts.copyTo} onClick={() => (selection.value = { form: 'copy' })} />
           )}
-          <Button
-            kind="primary"
-            label={texts.newAssignment}
-            onClick={() => (selection.value = { form: 'new' })}
-          />
+          {mayEdit && (
+            <Button
+              kind="primary"
+              label={texts.newAssignment}
+              onClick={() => (selection.value = { form: 'new' })}
+            />
+          )}
         </div>
         {assignment ? (
           <Results view={view} assignment={assignment} />
@@ -119,6 +133,12 @@ function Side({
         learner={learner}
       />
     );
+  if (teaching.isAssistant)
+    return (
+      <aside class="teach-side">
+        <small>{texts.chooseToMark}</small>
+      </aside>
+    );
   return (
     <aside class="teach-side" aria-label={texts.importHandIns}>
       <HandInImport key={assignment.id} view={view} assignment={assignment} />
@@ -152,6 +172,8 @@ function Tools({ view, assignment }: AssignmentProps): VNode {
 
 function Results({ view, assignment }: AssignmentProps): VNode {
   const titles = [texts.learner, texts.points, texts.steps, texts.handedIn, texts.daysLate];
+  const digestOf = (learner: LearnerView) => gradeIn(learner, assignment)?.handIn?.digest;
+  const alike = Map.groupBy(view.learners.filter(digestOf), digestOf);
   return (
     <section class="teach-card">
       <Tools view={view} assignment={assignment} />
@@ -182,6 +204,7 @@ function Results({ view, assignment }: AssignmentProps): VNode {
                   grade={gradeIn(each, assignment)}
                   assignment={assignment}
                   nowMs={view.nowMs}
+                  alike={alike.get(digestOf(each))?.length ?? 1}
                 />
               </tr>
             ))}
@@ -197,12 +220,22 @@ function GradeCells({
   grade,
   assignment,
   nowMs,
+  alike,
 }: {
+  /** The number of hand-ins with these programs, this one included. */
+  readonly alike: number;
   readonly nowMs: number;
   readonly grade: Grade | undefined;
   readonly assignment: Assignment;
 }): VNode {
-  const { points = 0, sources = [], daysLate = 0, isOverridden } = grade ?? {};
+  const {
+    points = 0,
+    sources = [],
+    daysLate = 0,
+    isOverridden,
+    recheck,
+    extendedToMs,
+  } = grade ?? {};
   return (
     <>
       <td>
@@ -211,12 +244,16 @@ function GradeCells({
       </td>
       <td>
         {sources.filter(Boolean).length} / {assignment.steps.length}{' '}
-        <small data-trouble={sources.includes('refuted')}>{sourcesText(grade, texts)}</small>
+        <small data-trouble={sources.includes('refuted')}>{sourcesText(grade, texts)}</small>{' '}
+        {recheck && <mark>{recheck === 'waiting' ? texts.waitingMark : texts.uncheckedMark}</mark>}
       </td>
       <td data-trouble={isOverdue(assignment, grade, nowMs)}>
-        {handInText(assignment, grade, { labels: texts, nowMs, timeOf: timeText })}
+        {handInText(assignment, grade, { labels: texts, nowMs, timeOf: timeText })}{' '}
+        {1 < alike && <small>{fill(texts.identical, { count: alike - 1 })}</small>}
       </td>
-      <td data-trouble="true">{daysLate || ''}</td>
+      <td data-trouble="true">
+        {daysLate || ''} {extendedToMs && <small>{texts.extension}</small>}
+      </td>
     </>
   );
 }
@@ -225,5 +262,11 @@ function Delivery({ grade }: { readonly grade: Grade | undefined }): VNode | nul
   if (grade?.delivery === undefined) return null;
   if (grade.delivery === 'failed')
     return <mark>{fill(texts.deliveryFailed, { cause: grade.deliveryFailure })}</mark>;
-  return <small>{grade.delivery === 'sent' ? texts.deliverySent : texts.deliveryWaiting}</small>;
+  if (grade.delivery === 'not-launched') return <mark>{texts.deliveryNotLaunched}</mark>;
+  const words = {
+    sent: texts.deliverySent,
+    waiting: texts.deliveryWaiting,
+    held: texts.deliveryHeld,
+  };
+  return <small>{words[grade.delivery]}</small>;
 }

@@ -4,6 +4,7 @@ import { gradeIn } from '../../../../classroom/grades/assignment-rows.ts';
 import type { LearnerView } from '../../../../classroom/messages/server-messages.ts';
 import { commentLengthMax } from '../../../../classroom/work/work-limits.ts';
 import { fill } from '../../../../ui/translate.ts';
+import { GradeAccount } from '../../grade-account.tsx';
 import { placeTitle } from '../../lesson-index.ts';
 import { type Fields, timeText } from '../../shared-views.tsx';
 import { Action, RequestForm } from '../requests.tsx';
@@ -12,6 +13,7 @@ import { teaching } from '../teaching.ts';
 import { texts } from '../texts.ts';
 import { HandInView } from './hand-in-view.tsx';
 import { type AssignmentProps, recheckAll } from './hand-ins.ts';
+import { TimeField, timeIn } from './time-field.tsx';
 
 type WorkProps = AssignmentProps & { readonly learner: LearnerView };
 
@@ -20,24 +22,43 @@ const drafts = new Map<string, { readonly points?: string; readonly comment?: st
 
 /** One learner's work on an assignment. */
 export function HandInPanel(props: WorkProps): VNode {
-  const { assignment, learner } = props;
-  const { handIn, sources = [], findings = [] } = gradeIn(learner, assignment) ?? {};
+  const { view, assignment, learner } = props;
+  const grade = gradeIn(learner, assignment);
+  const { handIn, findings = [], recheck } = grade ?? {};
+  const twins = view.learners.filter(
+    (each) =>
+      each !== learner &&
+      handIn?.digest &&
+      gradeIn(each, assignment)?.handIn?.digest === handIn.digest,
+  );
   return (
     <SidePanel title={`${learner.name} ${learner.number}`.trim()}>
+      <strong>{assignment.title}</strong>
       <GradeForm {...props} />
+      {recheck && <p>{texts[recheck]}</p>}
       {findings.map((found) => (
         <p key={found} data-trouble="true">
           {texts.refuted}: {found}
         </p>
       ))}
-      <details>
-        <summary>{texts.steps}</summary>
-        {assignment.steps.map((place, at) => (
-          <p key={place}>
-            {placeTitle(place)} <small>{texts[sources[at] ?? 'notPassed']}</small>
-          </p>
-        ))}
+      <details open={!handIn}>
+        <summary>{texts.howItAddsUp}</summary>
+        <GradeAccount assignment={assignment} grade={grade} titleOf={placeTitle} />
       </details>
+      {!teaching.isAssistant && (assignment.dueAtMs ?? assignment.closesAtMs) && (
+        <Extension {...props} />
+      )}
+      {0 < twins.length && (
+        <small>
+          {fill(texts.identicalTo, {
+            count: twins.length,
+            names: twins
+              .slice(0, 5)
+              .map(({ name }) => name)
+              .join(', '),
+          })}
+        </small>
+      )}
       {handIn ? (
         <>
           <small>
@@ -52,6 +73,26 @@ export function HandInPanel(props: WorkProps): VNode {
         <small>{texts.notHandedIn}</small>
       )}
     </SidePanel>
+  );
+}
+
+function Extension({ assignment, learner }: WorkProps): VNode {
+  const { extendedToMs } = gradeIn(learner, assignment) ?? {};
+  const read = (field: Fields) => {
+    const dueAtMs = timeIn(field('due'));
+    if (dueAtMs !== null && dueAtMs <= (assignment.dueAtMs ?? assignment.closesAtMs ?? 0))
+      return texts.extensionTooEarly;
+    return { type: 'extend', learner: learner.id, assignment: assignment.id, dueAtMs } as const;
+  };
+  return (
+    <details>
+      <summary>
+        {texts.extension} {extendedToMs && <small>{timeText(extendedToMs)}</small>}
+      </summary>
+      <RequestForm label={texts.extend} read={read}>
+        <TimeField label={texts.extensionUse} name="due" atMs={extendedToMs} />
+      </RequestForm>
+    </details>
   );
 }
 

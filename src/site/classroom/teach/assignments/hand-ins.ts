@@ -80,13 +80,17 @@ async function recheckOne(assignment: Assignment, learner: LearnerView): Promise
   const { recheck } = await import('./recheck.ts');
   const files = await fetchHandIn(assignment, learner);
   const assigned = assignment.steps.filter((_, at) => sources[at]);
-  const results = await recheck({ files, assigned, passed: learner.passed }, fetchLesson);
+  const { results, superseded } = await recheck(
+    { files, assigned, passed: learner.passed },
+    fetchLesson,
+  );
   await teaching.ask({
     type: 'recheck',
     learner: learner.id,
     assignment: assignment.id,
     handIn: handIn.id,
     results,
+    superseded,
   });
   return results.length;
 }

@@ -1,8 +1,9 @@
 import type { HandInFiles } from '../../../../classroom/work/work-schemas.ts';
-import { type CheckResult, type LabReader, runChecks } from '../../../../course/check.ts';
+import { type LabReader, runChecks } from '../../../../course/check.ts';
 import { currentStepId } from '../../../../course/former-steps.ts';
 import type { Check } from '../../../../course/lesson.ts';
 import type { SavedFiles } from '../../../../course/progress.ts';
+import type { SolutionCommand } from '../../../../course/solution.ts';
 import { inTabProvider } from '../../../../runtime/in-tab-provider.ts';
 import type { Sandbox } from '../../../../runtime/provider.ts';
 import { textsIn } from '../../../../ui/translate.ts';
@@ -14,7 +15,14 @@ import type { LessonData } from '../../../lessons/lesson-page.ts';
 import { lessonsOf } from '../../work/collect-work.ts';
 import { isDrill } from '../../work/drill-work.ts';
 import { listOf, placeOf } from '../../work/file-list.ts';
-import { judgeSteps } from '../../work/judge-steps.ts';
+import {
+  editsOf,
+  judgePatiently,
+  judgeSteps,
+  type Trial,
+  type Verdict,
+} from '../../work/judge-steps.ts';
+import { texts } from '../texts.ts';
 
 interface Work {
   readonly files: HandInFiles;
@@ -25,17 +33,24 @@ interface Work {
 }
 
 interface Recheck {
-  readonly place: string;
-  readonly passed: boolean;
-  readonly found: string;
+  readonly results: (Verdict & { readonly place: string })[];
+  /** The steps without a verdict, such as those whose program a later step has changed. */
+  readonly superseded: string[];
 }
+
+interface Program {
+  readonly files: SavedFiles;
+  readonly edits: readonly SolutionCommand[];
+}
+
+const timedOutExitCode = 124;
 
 /** Judges the steps that have a `program` check by the handed-in programs. Rejects if no isolated lab starts. */
 export async function recheck(
   { files, assigned, passed }: Work,
   fetchLesson: (id: string) => Promise<LessonData>,
-): Promise<Recheck[]> {
-  const results: Recheck[] = [];
+): Promise<Recheck> {
+  const outcome: Recheck = { results: [], superseded: [] };
   for (const id of lessonsOf(assigned).filter((each) => !isDrill(each))) {
     const lesson = await fetchLesson(id);
     const stepOf = (place: string) =>
@@ -43,21 +58,36 @@ export async function recheck(
         ? currentStepId(place.slice(id.length + 1), lesson.lab.formerSteps)
         : null;
     const done = new Set([...assigned, ...passed].map(stepOf));
-    const verdicts = await judgeSteps(
-      lesson.lab.steps.filter((step) => done.has(step.id)),
-      (checks) => runInFreshLab(lesson, files[id] ?? {}, checks),
+    const steps = lesson.lab.steps.filter((step) => done.has(step.id));
+    const verdicts = await judgeSteps(steps, (checks, stepId) =>
+      judgePatiently(
+        () => runInFreshLab(lesson, { files: files[id] ?? {}, edits: [] }, checks),
+        () => runInFreshLab(lesson, solutionOf(lesson, stepId, checks), checks),
+      ),
     );
     for (const place of assigned) {
-      const verdict = verdicts.get(stepOf(place) ?? '');
-      if (verdict)
-        results.push({
-          place,
-          passed: verdict.passed,
-          found: verdict.passed ? '' : verdict.found.slice(0, 250),
-        });
+      const step = steps.find((each) => each.id === stepOf(place));
+      const verdict = verdicts.get(step?.id ?? '');
+      const found = verdict?.passed ? '' : (verdict?.found.slice(0, 250) ?? '');
+      if (verdict) outcome.results.push({ place, passed: verdict.passed, found });
+      else if (step?.checks.some((check) => 'program' in check)) outcome.superseded.push(place);
     }
   }
-  return results;
+  return outcome;
+}
+
+function solutionOf(
+  { lab, solutionFiles }: LessonData,
+  stepId: string,
+  checks: readonly Check[],
+): Program {
+  const steps = lab.steps.slice(0, lab.steps.findIndex(({ id }) => id === stepId) + 1);
+  const paths = checks.flatMap((check) => ('program' in check ? check.program.file : []));
+  const files = lab.machines.map((name) => [
+    name,
+    { ...solutionFiles['*'], ...solutionFiles[name] },
+  ]);
+  return { files: Object.fromEntries(files), edits: editsOf(steps, paths) };
 }
 
 /**
@@ -66,29 +96,45 @@ export async function recheck(
  */
 async function runInFreshLab(
   lesson: LessonData,
-  files: SavedFiles,
+  { files, edits }: Program,
   checks: readonly Check[],
-): Promise<CheckResult> {
+): Promise<Trial> {
   const { machines } = lesson.lab;
   // A file elsewhere could replace one of the lab's own programs.
   const own = Object.entries(listOf(files)).filter(([key]) => {
     const { machine, path } = placeOf(key);
     return machines.includes(machine) && path.startsWith('/home/learner/');
   });
+  const lost = Promise.withResolvers<never>();
   const sandbox = await inTabProvider.boot({
     machines,
     files: toOverlay(lesson.files, {}),
     isConfined: true,
+    onFailure: (reason) => lost.reject(new Error(reason)),
   });
-  try {
+  const reader = readerOf(sandbox, lesson);
+  let hasTimedOut = false;
+  const exec: LabReader['exec'] = async (command, options) => {
+    const result = await reader.exec(command, options);
+    hasTimedOut ||= result.exitCode === timedOutExitCode;
+    return result;
+  };
+  const run = async () => {
     for (const [key, text] of own) {
       const { machine, path } = placeOf(key);
       await sandbox.files.write(machine, path, text);
     }
-    return await runChecks(checks, readerOf(sandbox, lesson));
+    for (const edit of edits) await exec(edit.run, { machine: edit.machine, timeoutMs: 10_000 });
+    return await runChecks(checks, { ...reader, exec });
+  };
+  try {
+    const { passed, found } = await Promise.race([run(), lost.promise]);
+    if (passed || !hasTimedOut) return { passed, found, hasTimedOut: false };
+    return { passed, found: texts.ranOutOfTime, hasTimedOut };
   } catch (error) {
-    // One hand-in with impossible paths or a forged report must not stop the others.
-    return { passed: false, expected: '', found: String(error) };
+    // Only a forged report is not JSON.
+    const passed = error instanceof SyntaxError ? false : null;
+    return { passed, found: String(error), hasTimedOut: false };
   } finally {
     await sandbox.dispose();
   }

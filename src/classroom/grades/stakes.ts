@@ -1,0 +1,22 @@
+import type { Assignment } from '../work/work-schemas.ts';
+import type { Grade } from './grade.ts';
+import { deadlinesOf } from './grade-words.ts';
+
+/** Returns the points that Show me would cost, by step. Leaves out the steps where it costs nothing. */
+export function stakesOf(
+  assignments: readonly Assignment[],
+  grades: readonly Grade[],
+  nowMs: number,
+): Readonly<Record<string, number>> {
+  const stakes: Record<string, number> = {};
+  for (const assignment of assignments) {
+    const { id, steps, points, countsHelped } = assignment;
+    const grade = grades.find((each) => each.assignment === id);
+    const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+    if (countsHelped || (closesAtMs ?? nowMs) < nowMs) continue;
+    for (const [at, place] of steps.entries()) {
+      if (!grade?.sources[at]) stakes[place] = (stakes[place] ?? 0) + points / steps.length;
+    }
+  }
+  return stakes;
+}

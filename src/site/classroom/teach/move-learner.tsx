@@ -1,0 +1,45 @@
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { fill } from '../../../ui/translate.ts';
+import type { Fields } from '../shared-views.tsx';
+import { owning, titleOf } from './owning.ts';
+import { RequestForm } from './requests.tsx';
+import { teaching } from './teaching.ts';
+import { texts } from './texts.ts';
+
+/** Moves a learner to another class. Only the server's owner has rights in both. */
+export function MoveLearner({
+  learner,
+  name,
+}: {
+  readonly learner: string;
+  readonly name: string;
+}): VNode | null {
+  useEffect(() => owning.follow(1), []);
+  if (owning.others.length === 0) return null;
+  const read = (field: Fields) => {
+    if (!confirm(fill(texts.moveSure, { name }))) return '';
+    return async () => {
+      const cause = await owning.move(learner, Number(field('room')));
+      if (cause !== '') await teaching.request({ type: 'restore', learner });
+      // The panel has closed with the learner.
+      teaching.notice.value = cause;
+      return cause;
+    };
+  };
+  return (
+    <RequestForm label={texts.move} read={read}>
+      <label>
+        {texts.moveTarget}
+        <select name="room" required>
+          <option value="">–</option>
+          {owning.others.map((each) => (
+            <option key={each.room} value={each.room}>
+              {titleOf(each)}
+            </option>
+          ))}
+        </select>
+      </label>
+    </RequestForm>
+  );
+}
