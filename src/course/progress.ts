@@ -13,7 +13,7 @@ export interface LessonProgress {
 }
 
 export const savedFileBytesMax = 256 * 1024;
-export const savedFilesMax = 200;
+export const savedFilesMax = 2_000;
 
 export function emptyProgress(lessonId: string, contentHash: string): LessonProgress {
   return { lessonId, contentHash, savedAtMs: 0, passedAtMs: {}, files: {} };

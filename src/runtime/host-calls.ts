@@ -51,7 +51,7 @@ export interface HostCalls<Boot extends KernelBoot = KernelBoot> {
   setTap(a: { port?: object }): void;
   snapshotChanges(a: Record<never, never>): MachineChanges;
   /** Saves the machines now. Resolves when they are durable or saving has failed. */
-  keepNow(a: Record<never, never>): void;
+  keepNow(a: { keepAs?: string | undefined }): void;
 }
 
 export interface KernelBoot {

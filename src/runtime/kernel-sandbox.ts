@@ -128,8 +128,8 @@ export class KernelSandbox implements Sandbox {
     return new KernelControl(this, this.#kernel, this.#place.inspectorUrl);
   }
 
-  keepNow(): Promise<void> {
-    return this.#kernel.call('keepNow', {});
+  keepNow(keepAs?: string): Promise<void> {
+    return this.#kernel.call('keepNow', { keepAs });
   }
 
   onKeeping(listener: (state: KeepingState) => void): void {

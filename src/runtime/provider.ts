@@ -84,6 +84,8 @@ export type KeepingState =
   | { readonly kind: 'kept' }
   /** The browser's storage is full or blocked, so the machines end with the page. */
   | { readonly kind: 'failed'; readonly reason: string }
+  /** Another tab now saves under this lab's id, or has deleted the lab. These machines are no longer saved. */
+  | { readonly kind: 'taken-over' }
   /** These partitions will be empty when the lab comes back. */
   | { readonly kind: 'too-large'; readonly partitions: readonly string[] };
 
@@ -114,8 +116,8 @@ export interface Sandbox {
   control(): Promise<SandboxControl>;
   /** Set when the machines came back as they were kept. */
   readonly restored: RestoredLab | undefined;
-  /** Saves the machines now, such as before the page is left. */
-  keepNow(): Promise<void>;
+  /** Saves the machines now, such as before the page is left. With `keepAs`, they are saved under that new id from now on. */
+  keepNow(keepAs?: string): Promise<void>;
   /** Calls back when the machines, or a part of them, will be lost after a reload. */
   onKeeping(listener: (state: KeepingState) => void): void;
   /** What was edited, to be laid over fresh machines after a reload. */

@@ -245,3 +245,38 @@ test('a lab comes back although the program of a server was removed', async () =
   await keeper.saveNow();
   expect((await boot(store)).kernel.processes.list('worker1')).toEqual([]);
 });
+
+test('a store that cannot be read does not start fresh machines over the saved ones', async () => {
+  const store = new MemoryLabStore();
+  store.read = () => Promise.reject(new Error('The disk is busy.'));
+  await expect(boot(store)).rejects.toThrow('The disk is busy.');
+});
+
+test('machines that have lost their lease stop writing, and can be saved whole under another id', async () => {
+  const [old, separate] = [new MemoryLabStore(), new MemoryLabStore()];
+  const writes: string[] = [];
+  const { keeper, files, told } = await boot({
+    read: () => old.read(),
+    remove: () => old.remove(),
+    async write(labId, change) {
+      writes.push(labId);
+      if (labId === 'lesson' && 1 < writes.length) return 'fenced';
+      return void (await (labId === 'lesson' ? old : separate).write(labId, change));
+    },
+  });
+  for (const name of ['a', 'b', 'c']) {
+    files.write(`/home/learner/${name}`, bytes(name));
+    await keeper.saveNow();
+  }
+  await keeper.saveAs('separate');
+  expect([writes, told]).toEqual([
+    ['lesson', 'lesson', 'separate'],
+    ['taken-over', 'kept'],
+  ]);
+  const { text } = await boot(separate);
+  expect(await Promise.all(['a', 'b', 'c'].map((name) => text(`/home/learner/${name}`)))).toEqual([
+    'a',
+    'b',
+    'c',
+  ]);
+});

@@ -1,6 +1,7 @@
 import type { KeepingState, RestoredLab } from '../provider.ts';
 import type { KernelServices } from './kernel-services.ts';
 import {
+  type LabChange,
   type LabIndex,
   type LabStore,
   type SavedMachine,
@@ -43,26 +44,30 @@ export class LabKeeper {
   readonly #ids = new WeakMap<FileNode, number>();
   /** The files that have pages in the store, by id. */
   readonly #savedFiles = new Map<number, FileNode>();
+  #labId: string;
+  /** Another tab holds the lab's lease. */
+  #isFenced = false;
   #limitBytes: number;
   #lastId = 0;
   #unsavedBytes = 0;
   #saving: Promise<void> | undefined;
   #tooLarge: readonly string[] = [];
-  #hasFailed = false;
+  #told: KeepingState['kind'] = 'kept';
 
   constructor(kernel: KernelServices, store: LabStore, options: KeeperOptions) {
     this.#kernel = kernel;
     this.#store = store;
     this.#options = options;
+    this.#labId = options.labId;
     const roomBytes =
       shareOfStore * (kernel.disk.blocks?.capacityBytes ?? Number.POSITIVE_INFINITY);
     this.#limitBytes = Math.min(options.limitBytes, Math.max(limitBytesMin, roomBytes));
   }
 
-  /** Restores the saved lab, if there is one. Then starts to save changes. */
+  /** Restores the saved lab, if there is one. Then starts to save changes. Rejects if the store cannot be read. */
   async start(): Promise<RestoredLab | undefined> {
     let restored: RestoredLab | undefined;
-    const saved = await this.#store.read(this.#options.labId).catch(() => undefined);
+    const saved = await this.#store.read(this.#labId);
     if (saved !== undefined) {
       // Only a lab that comes back needs this code.
       const { restoreLab } = await import('./lab-restore.ts');
@@ -80,6 +85,15 @@ export class LabKeeper {
   /** Saves the changes so far. Resolves when they are durable or saving has failed. */
   async saveNow(): Promise<void> {
     while (this.#saving !== undefined) await this.#saving;
+    await this.#save();
+  }
+
+  /** Saves all of the machines under a new id, and later changes too. */
+  async saveAs(labId: string): Promise<void> {
+    while (this.#saving !== undefined) await this.#saving;
+    for (const { body } of this.#savedFiles.values()) body.changedFrom = 0;
+    this.#labId = labId;
+    this.#isFenced = false;
     await this.#save();
   }
 
@@ -102,10 +116,12 @@ export class LabKeeper {
   }
 
   #save(): Promise<void> {
+    if (this.#isFenced) return Promise.resolve();
     const saving = this.#write()
       .then(
         () => this.#tell({ kind: 'kept' }),
         (error: unknown) => {
+          if (this.#isFenced) return this.#tell({ kind: 'taken-over' });
           this.#limitBytes = Math.min(this.#limitBytes, limitBytesMin);
           this.#kernel.disk.blocks?.stopGrowing();
           const reason = error instanceof Error ? error.message || error.name : String(error);
@@ -120,9 +136,18 @@ export class LabKeeper {
   }
 
   #tell(state: KeepingState): void {
-    if (this.#hasFailed === (state.kind === 'failed')) return;
-    this.#hasFailed = !this.#hasFailed;
+    if (state.kind === this.#told) return;
+    this.#told = state.kind;
     this.#options.onState(state);
+  }
+
+  get #hasFailed(): boolean {
+    return this.#told === 'failed';
+  }
+
+  async #put(change: LabChange): Promise<void> {
+    this.#isFenced = (await this.#store.write(this.#labId, change)) === 'fenced';
+    if (this.#isFenced) throw new Error('Another tab has taken over the lab.');
   }
 
   async #write(): Promise<void> {
@@ -144,7 +169,7 @@ export class LabKeeper {
       ([, node]) => !kept.has(node) && savedPageBytes < node.body.sizeBytes,
     );
     for (const [, { body }] of left) body.changedFrom = 0;
-    await this.#store.write(this.#options.labId, {
+    await this.#put({
       pages: [],
       removedFiles: left.map(([id]) => id),
     });
@@ -163,7 +188,7 @@ export class LabKeeper {
         ),
       );
       const removedFiles = removed.map(([id]) => id);
-      await this.#store.write(this.#options.labId, {
+      await this.#put({
         pages,
         removedFiles,
         ...(index && { index }),

@@ -1,10 +1,14 @@
 import type { DetachedSpawn, LinkFault } from '../system-calls.ts';
 
-/** Port: the storage for a lab's machines while no page is open. */
+/**
+ * Port: the storage for a lab's machines while no page is open. Only the store that read a lab last holds its lease.
+ * Two writers would give the same id to different files.
+ */
 export interface LabStore {
+  /** Takes the lease. Resolves with undefined only if there is no such lab. */
   read(labId: string): Promise<SavedLab | undefined>;
-  /** Saves a change completely or not at all. Rejects when the storage is full. */
-  write(labId: string, change: LabChange): Promise<void>;
+  /** Saves a change completely or not at all. Rejects when the storage is full. Without the lease, saves nothing. */
+  write(labId: string, change: LabChange): Promise<'fenced' | undefined>;
   remove(labId: string): Promise<void>;
 }
 

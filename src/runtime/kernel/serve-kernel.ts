@@ -41,7 +41,7 @@ export function serveKernel<Boot extends KernelBoot>(page: Port, place: KernelPl
       const restored = await keeper?.start();
       const calls: Handlers<Omit<HostCalls, 'boot'>> = {
         ...hostCalls(kernel, page),
-        keepNow: async () => await keeper?.saveNow(),
+        keepNow: async ({ keepAs }) => await (keepAs ? keeper?.saveAs(keepAs) : keeper?.saveNow()),
       };
       serveCalls(kernel.writes.takenBefore(page), calls);
       return { disk: kernel.disk.blocks ? 'store' : 'memory', restored };

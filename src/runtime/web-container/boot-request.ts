@@ -12,7 +12,7 @@ export interface ContainerBoot extends KernelBoot {
 
 interface StoreCalls {
   read(labId: string): SavedLab | undefined;
-  write(a: { labId: string; change: LabChange }): void;
+  write(a: { labId: string; change: LabChange }): 'fenced' | undefined;
   remove(labId: string): void;
 }
 

@@ -1,6 +1,6 @@
 import type { Sandbox, SandboxProcess, SandboxProvider } from '../../runtime/provider.ts';
 import { execIn } from '../lab/exec.ts';
-import { forgetSlot } from '../lab/keeping/lab-slot.ts';
+import { forgetSlot } from '../work/lab-slot.ts';
 
 // What every provider must do, tried on a running lab. The report is for whoever runs the course, so it is in English.
 

@@ -8,7 +8,7 @@ import type { Strings } from '../i18n/en.ts';
 import type { StepWords } from '../i18n/step-words.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
-import { changeProgress } from '../islands/progress-store.ts';
+import { changeProgress } from '../work/progress-store.ts';
 import type { StepState } from './step-state.ts';
 
 export interface StepPage {

@@ -1,7 +1,7 @@
 import { withPassedStep } from '../../course/progress.ts';
 import { type FaultId, faultIds, findSeed, parseSeed, seedMax } from '../../drills/seed.ts';
-import { changeProgress, readProgress } from '../islands/progress-store.ts';
 import { storageName } from '../site-url.ts';
+import { changeProgress, readProgress } from '../work/progress-store.ts';
 import { solvedPlace } from './solved-place.ts';
 
 const nextKey = storageName('seed:drills/next');

@@ -1,6 +1,6 @@
 import type { FormerSteps } from '../../course/former-steps.ts';
 import { passedSteps } from '../../course/progress.ts';
-import { type LessonVersion, readProgress } from '../islands/progress-store.ts';
+import { type LessonVersion, readProgress } from '../work/progress-store.ts';
 import { readPageData } from './page-data.ts';
 
 export interface OutlinedLesson extends LessonVersion {

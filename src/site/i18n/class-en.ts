@@ -127,7 +127,7 @@ export const classEn = {
   handInEmptySure: 'You have passed no step of this assignment. Hand it in anyway?',
   handInIsOld: 'You have passed steps since your hand-in. Hand in again, so that your files count.',
   deleteLeftFirst: 'The work of {name} would become yours. Delete it below, then join.',
-  handInLeftOut: 'Too large and left out: {names}',
+  handInLeftOut: 'Left out, because they are too large or not text: {names}.',
   notHandedIn: 'The class has not confirmed your hand-in. Try again when the connection is back.',
   handInLater: 'You have sent many files in a short time. Try again in a minute.',
   homeworkTitle: 'Hand in homework as a file',
@@ -172,6 +172,15 @@ export const classEn = {
     'The instructor’s lab could not check your program. That has cost you no points.',
   handInLateSure:
     'The due date has passed. Programs that are re-checked in this hand-in lose {percent} % of their points for each day late. Hand in anyway?',
+  tabIsSilent: 'Another tab with your lab does not respond, so its last changes may be missing.',
+  handInAnyway: 'Hand in anyway?',
+  unreadable: 'This browser could not read your stored work. Reload the page and try again.',
+  unclaimed:
+    'Steps passed in this browser that the class does not know: {count}. Are they your own work?',
+  claim: 'Yes, count them',
+  disown: 'Not mine',
+  launchedAsOther:
+    '{other} is still signed in on this computer. Sign out and delete that work here to continue as {name}.',
 } as const;
 
 export type ClassTexts = Readonly<Record<keyof typeof classEn, string>>;

@@ -114,7 +114,7 @@ export const classZh: ClassTexts = {
   handInEmptySure: '这份作业你还没有完成任何一步。仍然要交吗？',
   handInIsOld: '交作业之后你又完成了新的步骤。请再交一次，老师才能拿到最新的文件。',
   deleteLeftFirst: '{name} 的内容会混进你的账号。请先在下面清除，再加入。',
-  handInLeftOut: '以下文件太大，没有包含在内：{names}',
+  handInLeftOut: '这些文件太大或不是文本，没有包含在内：{names}。',
   notHandedIn: '课堂没有确认这次提交，请在连接恢复后重试。',
   handInLater: '短时间内上传的文件太多，请一分钟后再试。',
   homeworkTitle: '用文件交作业',
@@ -157,4 +157,12 @@ export const classZh: ClassTexts = {
   recheckUnchecked: '老师的实验环境没能检查你的程序，这不会扣分。',
   handInLateSure:
     '已过截止时间。这次提交中被复核的程序，每迟交一天扣 {percent}% 的分数。仍要提交吗？',
+  tabIsSilent: '另一个开着实验的标签页没有响应，它最后的改动可能还没保存。',
+  handInAnyway: '仍要提交吗？',
+  unreadable: '浏览器没能读出你保存的内容。请刷新页面后重试。',
+  unclaimed: '这个浏览器里有 {count} 个已通过的步骤还没有记入课堂。它们是你自己完成的吗？',
+  claim: '是，记入成绩',
+  disown: '不是我的',
+  launchedAsOther:
+    '{other} 还登录在这台电脑上。请先退出并删除对方留在这里的内容，再以 {name} 的身份继续。',
 };

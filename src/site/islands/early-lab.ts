@@ -9,7 +9,7 @@ export function connectEarlyLab(lab: LabHandle, { lesson }: LessonContext): void
   const panel = document.querySelector<HTMLElement>('[data-lab-panel]');
   if (panel === null || document.documentElement.matches('.is-too-old')) return;
   const resume = async () => {
-    const { hasLabToResume } = await import('../lab/keeping/lab-slot.ts');
+    const { hasLabToResume } = await import('../work/lab-slot.ts');
     if (lab.isStarted || !(await hasLabToResume(lesson.id)) || lab.isStarted) return;
     // The reader has not asked for the lab, so the keyboard stays with the text.
     panel.toggleAttribute('data-resuming', true);

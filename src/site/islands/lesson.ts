@@ -1,6 +1,6 @@
-import { recordShownSteps } from '../classroom/work/shown-steps.ts';
 import { connectRuntimeChoice } from '../lab/runtime-choice.ts';
 import { connectQuestions } from '../review/questions.ts';
+import { recordShownSteps } from '../work/shown-steps.ts';
 import { connectCommands } from './commands.ts';
 import { connectCopyButtons } from './copy-buttons.ts';
 import { connectTextDivider } from './divider.ts';

@@ -1,10 +1,10 @@
 import { passedSteps } from '../../course/progress.ts';
 import type { Checklists } from '../checklist/checklists.tsx';
 import { placePopups } from '../checklist/folding.ts';
+import { readProgress } from '../work/progress-store.ts';
 import { watchCurrentStep } from './current-step.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
-import { readProgress } from './progress-store.ts';
 
 /** Pins the checklist of the current step and marks passed steps. The checklists' code is loaded when it is needed. */
 export function connectSteps(lab: LabHandle, context: LessonContext): void {

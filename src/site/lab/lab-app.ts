@@ -12,17 +12,17 @@ import { classEnvironment, classGateway } from '../classroom/class-gateway.ts';
 import { bootStepIn } from '../i18n/boot-steps.ts';
 import { workbenchTexts } from '../i18n/workbench-texts.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
-import { forgetProgress, readProgress } from '../islands/progress-store.ts';
 import { addRun, clearRuns } from '../islands/run-store.ts';
+import { forgetProgress, readProgress } from '../work/progress-store.ts';
 import '../styles/workbench.css';
+import { Drafts } from '../work/drafts.ts';
+import { chooseSlot, forgetSlot, type LabSlot, useSlot } from '../work/lab-slot.ts';
 import { bootSandbox, loadProvider } from './boot.ts';
-import { Drafts } from './editor/drafts.ts';
 import type { Editor } from './editor/editor.ts';
 import { execIn } from './exec.ts';
 import { FileKeeper } from './keeping/file-keeper.ts';
 import { LabKeeping } from './keeping/keep-lab.ts';
 import { takeScreens } from './keeping/kept-screens.ts';
-import { chooseSlot, forgetSlot, type LabSlot, useSlot } from './keeping/lab-slot.ts';
 import { toOverlay } from './keeping/restore.ts';
 import { LabNotes } from './panes/lab-notes.tsx';
 import { LabPanes } from './panes/lab-panes.ts';
@@ -96,7 +96,11 @@ class LabApp implements RunningLab, StepsLab {
       this.terminals.shown?.focus(),
     );
     this.#keeping = new LabKeeping({
+      lesson: context.lesson,
       slot: () => this.#slot.id,
+      setSlot: (id) => (this.#slot = { id, others: [] }),
+      switchTo: (slot) => this.#switchTo(slot),
+      keeper: () => this.#keeper,
       notes: this.#notes,
       text: context.text,
       setStatus,
@@ -155,6 +159,8 @@ class LabApp implements RunningLab, StepsLab {
       const switchTo = (slot: string) => void this.#switchTo(slot);
       sayWhatIsBack({ app: this, notes: this.#notes, others, switchTo }, progress, this.#context);
     }
+    this.#keeping.introduce(this.#slot);
+    this.#slot = { id: this.#slot.id, others: this.#slot.others };
     const reason = notices.find((notice) => notice.id === 'provider-fallback')?.text;
     if (reason === undefined) return;
     this.#notes.show({ text: fill(this.#context.text.providerFallback, { reason }) });
@@ -298,7 +304,7 @@ class LabApp implements RunningLab, StepsLab {
   }
 
   async #stop(): Promise<void> {
-    await this.#keeper?.close();
+    await this.#keeper?.close().catch(() => undefined);
     this.#keeper = undefined;
     await this.#panes.stop();
     await this.#sandbox?.dispose();
@@ -326,9 +332,12 @@ class LabApp implements RunningLab, StepsLab {
   /** From now on, the machines come back with the page, and the learner's files with new machines. */
   async #beginKeeping(): Promise<void> {
     const { sandbox } = this;
-    this.#keeper = new FileKeeper(sandbox, this.#context.lesson);
+    this.#keeper = new FileKeeper(sandbox, this.#context.lesson, this.#slot.id);
+    // After a failed read, the keeper starts with the next change.
+    await this.#keeper.start().catch((error: unknown) => this.#notes.showFailure(error));
     if (sandbox.restored === undefined) await sandbox.keepNow();
     storeFlag(this.#unpreparedFlag, false);
+    this.#keeping.flush().catch(() => undefined);
   }
 
   /** Machines whose page was left during the lesson's start commands or during a retry are only half prepared. */

@@ -1,8 +1,14 @@
 import { solvedPlace } from '../drills/solved-place.ts';
 import { readOutline } from '../frame/outline.ts';
-import { type LessonVersion, readProgress, replaceProgress } from '../islands/progress-store.ts';
 import { savedAs, setupNames } from '../playground/setups.ts';
-import { mergeWork } from './merge-work.ts';
+import { listOf, placeOf } from '../work/file-list.ts';
+import {
+  changeLessons,
+  type LessonVersion,
+  readProgress,
+  type StoredProgress,
+} from '../work/progress-store.ts';
+import { markShown, wasShown } from '../work/shown-steps.ts';
 import type { CourseWork } from './progress-file.ts';
 
 export interface ImportReport {
@@ -22,25 +28,35 @@ export async function readBrowserWork(): Promise<CourseWork> {
   return Object.fromEntries(
     all
       .filter(({ passedAtMs, files }) => 0 < Object.keys({ ...passedAtMs, ...files }).length)
-      .map(({ lessonId, passedAtMs, files }) => [lessonId, { passedAtMs, files }]),
+      .map(({ lessonId, passedAtMs, files }) => {
+        const shown = Object.keys(passedAtMs).filter((step) => wasShown(`${lessonId}#${step}`));
+        return [lessonId, { passedAtMs, files, ...(0 < shown.length && { shown }) }];
+      }),
   );
 }
 
 /** Adds work to this browser's, completely or not at all. Rejects if the storage is full or blocked. */
 export async function importWork(imported: CourseWork): Promise<ImportReport> {
+  const { mergeFiles, withTaken } = await import('../work/merge-files.ts');
   const work: Record<string, CourseWork[string]> = {};
-  const changed = [];
   const renamed: string[] = [];
-  for (const place of places()) {
+  const shown: string[] = [];
+  const changes = places().flatMap((place) => {
     const added = imported[place.id];
-    if (added === undefined) continue;
-    const own = await readProgress(place);
-    const { renamed: paths, ...merged } = mergeWork(own, added);
+    if (added === undefined) return [];
     work[place.id] = added;
-    changed.push({ ...own, ...merged, savedAtMs: Date.now() });
-    renamed.push(...paths);
-  }
-  await replaceProgress(changed);
+    const change = (own: StoredProgress): StoredProgress => {
+      const { take, copies } = mergeFiles(listOf(own.files), listOf(added.files), { hashes: {} });
+      renamed.push(...copies.map((key) => placeOf(key).path));
+      const open = added.shown?.filter((step) => !Object.hasOwn(own.passedAtMs, step)) ?? [];
+      shown.push(...open.map((step) => `${place.id}#${step}`));
+      const passedAtMs = { ...added.passedAtMs, ...own.passedAtMs };
+      return { ...withTaken(own, take, Date.now()), passedAtMs };
+    };
+    return [[place, change] as const];
+  });
+  await changeLessons(changes);
+  for (const place of shown) markShown(place);
   return { work, renamed, unknown: Object.keys(imported).filter((id) => !(id in work)) };
 }
 

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { mergeWork } from './merge-work.ts';
 import { readProgressFile, writeProgressFile } from './progress-file.ts';
 
 const path = '/home/learner/单词.ts';
@@ -37,21 +36,4 @@ test.each([
   ['over the limit', 'tooLarge', new Uint8Array(32 * 2 ** 20 + 1)],
 ])('a file that is %s is refused as %s', async (_, reason, content) => {
   await expect(read(content)).rejects.toMatchObject({ reason });
-});
-
-test('an import keeps both versions of a file, and a second one adds nothing', () => {
-  const own = { passedAtMs: { broker: 1, task: 2 }, files: { worker1: { [path]: 'mine' } } };
-  const { renamed, ...merged } = mergeWork(own, lesson);
-  expect(renamed).toEqual(['/home/learner/单词.imported.ts']);
-  expect(merged).toEqual({
-    passedAtMs: { broker: 1, task: 2, topic: 7 },
-    files: { worker1: { [path]: 'mine', '/home/learner/单词.imported.ts': '// 你好\r\n' } },
-  });
-  expect(mergeWork(merged, lesson)).toEqual({ ...merged, renamed: [] });
-});
-
-test('an imported copy never replaces an earlier one', () => {
-  const of = (files: Record<string, string>) => ({ passedAtMs: {}, files: { worker1: files } });
-  const own = of({ '/a.b/.rc': '1', '/a.b/.rc.imported': '2' });
-  expect(mergeWork(own, of({ '/a.b/.rc': '3' })).renamed).toEqual(['/a.b/.rc.imported-2']);
 });

@@ -4,7 +4,10 @@ import { checksumOf } from '../../course/checksum.ts';
 import type { LessonProgress } from '../../course/progress.ts';
 
 /** The work on one lesson, as a file carries it. */
-export type LessonWork = Pick<LessonProgress, 'passedAtMs' | 'files'>;
+export type LessonWork = Pick<LessonProgress, 'passedAtMs' | 'files'> & {
+  /** The steps that Show me has solved. */
+  readonly shown?: readonly string[] | undefined;
+};
 
 /** By the lesson's id. */
 export type CourseWork = Readonly<Record<string, LessonWork>>;
@@ -34,6 +37,7 @@ const fileSchema = z.object({
     z.object({
       passedAtMs: z.record(name, z.number()),
       files: z.record(name, z.record(z.string().startsWith('/'), z.string())),
+      shown: z.array(name).optional(),
     }),
   ),
 });

@@ -3,7 +3,9 @@ import { useEffect, useState } from 'preact/hooks';
 import { fill, textsIn } from '../../ui/translate.ts';
 import { lang } from '../i18n/page-language.ts';
 import { download } from '../islands/download.ts';
+import { flush } from '../work/flush.ts';
 import { countWork, importWork, readBrowserWork } from './browser-work.ts';
+import { StoredWork } from './stored-work-view.tsx';
 import { transferTexts } from './transfer-texts.ts';
 
 interface Outcome {
@@ -21,7 +23,13 @@ if (place !== null) render(<Transfer />, place);
 function Transfer(): VNode {
   const [counts, setCounts] = useState({ steps: 0, files: 0 });
   const [outcome, setOutcome] = useState<Outcome | undefined>(undefined);
-  useEffect(() => void readBrowserWork().then((work) => setCounts(countWork(work))), [outcome]);
+  const [exportNews, setExportNews] = useState('');
+  const count = () =>
+    void readBrowserWork().then(
+      (work) => setCounts(countWork(work)),
+      () => setExportNews(text.unreadable),
+    );
+  useEffect(count, [outcome]);
   const onChange = ({ currentTarget: input }: { currentTarget: HTMLInputElement }) => {
     const [file] = input.files ?? [];
     // Otherwise, choosing the same file again would be no change.
@@ -34,9 +42,20 @@ function Transfer(): VNode {
       <section>
         <h2>{text.exportTitle}</h2>
         <p>{fill(text.has, counts)}</p>
-        <button type="button" class="primary" onClick={() => void exportFile()}>
+        <button
+          type="button"
+          class="primary"
+          onClick={() =>
+            void exportFile().then(setExportNews, () => setExportNews(text.unreadable))
+          }
+        >
           {text.exportAction}
         </button>
+        {exportNews && (
+          <div role="alert">
+            <p>{exportNews}</p>
+          </div>
+        )}
       </section>
       <section>
         <h2>{text.importTitle}</h2>
@@ -48,14 +67,18 @@ function Transfer(): VNode {
         <div role="status">{outcome?.isRefused === false && lines}</div>
         <div role="alert">{outcome?.isRefused === true && lines}</div>
       </section>
+      <StoredWork version={outcome} onChange={count} />
     </>
   );
 }
 
-async function exportFile(): Promise<void> {
+/** Resolves with what the file may lack, or with ''. */
+async function exportFile(): Promise<string> {
+  const isWhole = await flush();
   const { writeProgressFile } = await loadFormat();
   const day = new Date().toLocaleDateString('sv');
   download(`brokerlab-progress-${day}.json`, writeProgressFile(await readBrowserWork()));
+  return isWhole ? '' : text.tabIsSilent;
 }
 
 async function importFile(file: File): Promise<Outcome> {

@@ -7,27 +7,32 @@ import type { Assignment } from '../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { siteUrl } from '../../site-url.ts';
+import { listOf } from '../../work/file-list.ts';
+import { flush, flushTab } from '../../work/flush.ts';
 import { GradeAccount } from '../grade-account.tsx';
 import { Button, timeText } from '../shared-views.tsx';
 import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
 import { pathOfStep } from '../work/drill-work.ts';
-import { listOf } from '../work/file-list.ts';
 import { lessonTitle, loadTitles, stepTitle } from './course-titles.ts';
 import { fileSync, namesOf } from './file-sync.ts';
 import { membership } from './membership.ts';
 import { texts } from './texts.ts';
 
-/** The lab stores a file 400 ms after it was saved. */
-const savingMs = 600;
-
 /** Resolves with the outcome in words. */
 async function handIn({ id, steps }: Assignment): Promise<string> {
-  const unsaved = unsavedIn(lessonsOf(steps));
+  const lessons = lessonsOf(steps);
+  const unsaved = unsavedIn(lessons);
   if (0 < unsaved.length) return fill(texts.saveBeforeHandIn, { names: unsaved.join(', ') });
-  await new Promise((resolve) => setTimeout(resolve, savingMs));
+  if (!(await flush(lessons)) && !confirm(`${texts.tabIsSilent} ${texts.handInAnyway}`)) return '';
   // On a new computer, the files may still be on their way.
   await fileSync.run();
-  const { files, leftOut } = await collectFiles(lessonsOf(steps));
+  await flushTab();
+  const { files, leftOut } = await collectFiles(lessons);
+  if (
+    0 < leftOut.length &&
+    !confirm(`${fill(texts.handInLeftOut, { names: namesOf(leftOut) })} ${texts.handInAnyway}`)
+  )
+    return '';
   const { outcome } = await membership.connection.request(
     { type: 'hand-in', assignment: id, files },
     30_000,
@@ -147,7 +152,7 @@ export function AssignmentCard({ assignment }: { readonly assignment: Assignment
   const send = async () => {
     if (!questionsFor(assignment, grade).every((question) => confirm(question))) return;
     setNews(texts.handingIn);
-    setNews(await handIn(assignment));
+    setNews(await handIn(assignment).catch(() => texts.unreadable));
   };
   const takeBack = async () => {
     if (grade?.handIn && confirm(texts.withdrawSure))

@@ -31,6 +31,7 @@ const news = computed(() => {
     hint.value,
     fileNews.value,
     diskNews.value,
+    0 < membership.unclaimed.value.length && membership.unclaimed.value,
     question.value === 'answered',
   ];
   return all.filter(Boolean).map((each) => JSON.stringify(each));
@@ -149,6 +150,19 @@ function SharingBadge(): VNode {
   );
 }
 
+/** On a shared computer, the steps from before the sign-in may be somebody else's. */
+function ClaimCard(): VNode {
+  return (
+    <section>
+      <p>{fill(texts.unclaimed, { count: membership.unclaimed.value.length })}</p>
+      <p class="class-actions">
+        <Button kind="primary" label={texts.claim} onClick={() => membership.claim(true)} />
+        <Button label={texts.disown} onClick={() => membership.claim(false)} />
+      </p>
+    </section>
+  );
+}
+
 function Panel(): VNode | null {
   if (!isOpen.value) return null;
   const { announcement, poll, lead, shown } = membership.board.value ?? {};
@@ -160,6 +174,7 @@ function Panel(): VNode | null {
         <Button kind="quiet" label={texts.close} onClick={closePanel} />
       </header>
       {request.value && <RequestCard {...request.value} />}
+      {0 < membership.unclaimed.value.length && <ClaimCard />}
       {opened.value === 'account' && <AccountCard />}
       {opened.value === 'question' && <QuestionCard />}
       {opened.value === 'assignments' &&

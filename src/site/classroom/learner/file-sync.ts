@@ -3,29 +3,33 @@ import { parseJson } from '../../../base/parse-json.ts';
 import type { SavedLesson } from '../../../classroom/work/saved-files.ts';
 import { isLessonId, lessonBytesMax } from '../../../classroom/work/work-limits.ts';
 import { fill } from '../../../ui/translate.ts';
-import { readPageData } from '../../frame/page-data.ts';
-import { lessonsWithProgress, putFiles } from '../../islands/progress-store.ts';
 import type { Deletion } from '../../lab/keeping/file-keeper.ts';
 import { storageName } from '../../site-url.ts';
-import { readClassToken } from '../class-token.ts';
-import { readEditedFiles } from '../work/collect-work.ts';
-import { isDrill } from '../work/drill-work.ts';
-import { type FileList, filesOf, fitFiles, isOwnWork, listOf, placeOf } from '../work/file-list.ts';
+import { type FileList, filesOf, listOf } from '../../work/file-list.ts';
 import {
   hashesOf,
   hashOfText,
   isDropped,
   mergeFiles,
   type SeenFiles,
-} from '../work/merge-files.ts';
+  withTaken,
+} from '../../work/merge-files.ts';
+import {
+  changeLessons,
+  lessonsWithProgress,
+  type StoredProgress,
+} from '../../work/progress-store.ts';
+import { readClassToken } from '../class-token.ts';
+import { readEditedFiles } from '../work/collect-work.ts';
+import { isDrill } from '../work/drill-work.ts';
+import { fitFiles, isOwnWork } from '../work/fit-files.ts';
 import { membership } from './membership.ts';
-import { labOfPage } from './screen-sender.ts';
 import { texts } from './texts.ts';
 
 /** What this browser has seen last of a lesson's files in the class. */
 interface Seen extends SeenFiles {
   readonly version: string | null;
-  /** Files from another computer that the lesson's saved machines do not have yet. */
+  /** Release f787ccfa noted here which files the lesson's machines do not have yet. */
   readonly forMachines: readonly string[];
 }
 
@@ -65,7 +69,7 @@ class FileSync {
   run(): Promise<void> {
     this.#running = this.#running.then(async () => {
       const remote = Object.keys(membership.savedVersions.value ?? {});
-      const own = await lessonsWithProgress();
+      const own = await lessonsWithProgress().catch(() => []);
       for (const lesson of new Set([...own, ...remote].filter(isLessonId))) {
         if (!isSignedIn()) return;
         // Each seed is a lab of its own, and its files are of no use elsewhere.
@@ -73,8 +77,6 @@ class FileSync {
         const isDone = await syncLesson(lesson).catch(() => false);
         if (!isDone) this.#runIn(retryMs);
       }
-      // With a full storage, the next round writes them again.
-      await writeToMachines().catch(() => undefined);
       this.rounds.value += 1;
     });
     return this.#running;
@@ -96,6 +98,7 @@ function isSignedIn(): boolean {
 /** Returns false if it should be tried again. */
 async function syncLesson(lesson: string): Promise<boolean> {
   const { connection, savedVersions } = membership;
+  await passOnOldNotes(lesson);
   if (savedVersions.value === undefined) return true;
   if (
     isUnchanged(seenOf(lesson), savedVersions.value[lesson] ?? null, await readEditedFiles(lesson))
@@ -136,31 +139,35 @@ function isUnchanged(seen: Seen, version: string | null, own: FileList): boolean
 
 /** Stores the server's changed files in this browser. Returns the local changes to upload. */
 async function takeFiles(lesson: string, theirs: FileList): Promise<FileList> {
-  const { take, give, copies } = mergeFiles(await readEditedFiles(lesson), theirs, seenOf(lesson));
-  if (Object.keys(take).length === 0) return give;
-  await putFiles(lesson, filesOf(take));
-  remember(lesson, {
-    forMachines: [...new Set([...seenOf(lesson).forMachines, ...Object.keys(take)])],
-  });
-  if (0 < copies.length) note(fill(texts.bothKept, { names: namesOf(copies) }));
-  return give;
+  const [seen, nowMs] = [seenOf(lesson), Date.now()];
+  let merge = mergeFiles(await readEditedFiles(lesson), theirs, seen);
+  if (0 < Object.keys(merge.take).length) {
+    await changeFiles(lesson, (progress) => {
+      // The lab may have stored a file meanwhile.
+      merge = mergeFiles(listOf(progress.files), theirs, seen);
+      return withTaken(progress, merge.take, nowMs);
+    });
+  }
+  if (0 < merge.copies.length) note(fill(texts.bothKept, { names: namesOf(merge.copies) }));
+  return Object.fromEntries(Object.entries(merge.give).filter(([key]) => isOwnWork(key)));
 }
 
-/** Machines that come back keep their own disks, so they would not see the files from another computer. */
-async function writeToMachines(): Promise<void> {
-  const lab = labOfPage();
-  const lesson = readPageData<{ readonly id: string } | null>('lesson-data')?.id;
-  if (lab?.isRunning !== true || lesson === undefined) return;
+async function passOnOldNotes(lesson: string): Promise<void> {
   const { forMachines } = seenOf(lesson);
   if (forMachines.length === 0) return;
-  const own = await readEditedFiles(lesson);
-  for (const key of forMachines) {
-    const { machine, path } = placeOf(key);
-    const text = own[key];
-    // The lesson may have lost this machine with an update.
-    if (text !== undefined) await lab.files.write(machine, path, text).catch(() => undefined);
-  }
+  await changeFiles(lesson, (progress) => ({
+    ...progress,
+    incoming: [...(progress.incoming ?? []), ...forMachines],
+  }));
   remember(lesson, { forMachines: [] });
+}
+
+async function changeFiles(
+  id: string,
+  change: (progress: StoredProgress) => StoredProgress,
+): Promise<void> {
+  await changeLessons([[{ id, contentHash: '' }, change]]);
+  document.dispatchEvent(new Event('work:incoming'));
 }
 
 export function namesOf(keys: readonly string[]): string {

@@ -2,14 +2,15 @@ import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
 import { download } from '../../islands/download.ts';
-import { readProgress } from '../../islands/progress-store.ts';
+import { listOf } from '../../work/file-list.ts';
+import { flush } from '../../work/flush.ts';
+import { readProgress } from '../../work/progress-store.ts';
+import { wasShown } from '../../work/shown-steps.ts';
 import { assignable } from '../lesson-index.ts';
 import { part } from '../page-part.ts';
 import { type Fields, submitted } from '../shared-views.tsx';
 import { collectFiles, unsavedIn } from '../work/collect-work.ts';
-import { listOf } from '../work/file-list.ts';
 import { safeName } from '../work/file-names.ts';
-import { wasShown } from '../work/shown-steps.ts';
 import { texts } from './texts.ts';
 
 /** The page that saves a hand-in file. It needs no class, so it works on any copy of the course. */
@@ -34,6 +35,8 @@ async function readBegun(): Promise<readonly Begun[]> {
 /** Resolves with the outcome in words. */
 async function save(field: Fields): Promise<string> {
   // The learner may have gone on in another tab.
+  const lessons = assignable.map(({ id }) => id).filter((id) => field(id) === 'on');
+  if (!(await flush(lessons)) && !confirm(`${texts.tabIsSilent} ${texts.handInAnyway}`)) return '';
   const chosen = (await readBegun()).filter(({ id }) => field(id) === 'on');
   if (chosen.length === 0) return texts.chooseLesson;
   const unsaved = unsavedIn(chosen.map(({ id }) => id));
@@ -89,4 +92,7 @@ function Homework({ begun }: { readonly begun: readonly Begun[] }): VNode {
   );
 }
 
-void readBegun().then((begun) => render(<Homework begun={begun} />, part('homework')));
+readBegun().then(
+  (begun) => render(<Homework begun={begun} />, part('homework')),
+  () => render(<p role="alert">{texts.unreadable}</p>, part('homework')),
+);

@@ -21,6 +21,8 @@ import { takeTicks } from './ticks.ts';
 /** The page for joining, signing in, switching between classes and signing out. */
 const activeToken = readClassToken();
 const status = signal('');
+/** Says who cannot be signed in from a link, because somebody else still is. */
+const waiting = signal('');
 const hash = location.hash.slice(1);
 /** A learning platform also names the lesson and the assignment to open. */
 const [, linkedToken, linkedLesson, linkedAssignment] =
@@ -84,6 +86,8 @@ function settle(joined: Extract<ServerMessage, { readonly type: 'joined' }>): vo
   );
   if (known !== undefined && known.learner !== joined.learner) {
     giveUp(fill(texts.signOutFirst, known));
+    if (linkedToken !== undefined)
+      waiting.value = fill(texts.launchedAsOther, { name: joined.name, other: known.name });
   } else if (joined.isEnrolled && other !== undefined && other.name === leftBy) {
     giveUp(fill(texts.deleteLeftFirst, other));
   } else if (
@@ -95,7 +99,7 @@ function settle(joined: Extract<ServerMessage, { readonly type: 'joined' }>): vo
   } else {
     rememberClass(joined);
     activateClass(joined);
-    void takeTicks(joined.passed).finally(toCourse);
+    void takeTicks(joined).finally(toCourse);
   }
 }
 
@@ -105,7 +109,7 @@ function LeftWork(): VNode | null {
   if (name === undefined) return null;
   const erase = async () => {
     if (!confirm(fill(texts.deleteLeftSure, { name }))) return;
-    await (await import('./local-work.ts')).deleteLocalWork();
+    await (await import('../../work/stored-work.ts')).deleteAllWork();
     reopen();
   };
   return (
@@ -214,7 +218,7 @@ else if (activeToken !== linkedToken)
   void import('./sign-out.tsx').then(({ SignOut }) =>
     render(
       <>
-        <SignOut onDone={reopen} />
+        <SignOut onDone={reopen} blocked={waiting} />
         <MyClasses />
       </>,
       part('join'),

@@ -10,6 +10,7 @@ import type {
 } from '../../../classroom/messages/server-messages.ts';
 import type { Assignment } from '../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
+import { wasShown } from '../../work/shown-steps.ts';
 import { ClassConnection, type Outcome } from '../class-connection.ts';
 import { readClassItem, readClassToken, storeClassItem } from '../class-token.ts';
 import { refusalText } from '../refusal.ts';
@@ -17,9 +18,12 @@ import { rememberClass } from './my-classes.ts';
 import { type LastingMessage, Outbox } from './outbox.ts';
 import { labOfPage, ScreenSender } from './screen-sender.ts';
 import { texts } from './texts.ts';
-import { takeTicks } from './ticks.ts';
+import { readTicks, takeTicks } from './ticks.ts';
 
 type MessageOf<T extends ServerMessage['type']> = Extract<ServerMessage, { readonly type: T }>;
+
+/** The server closes the connection over any other name, which an imported file could hold. */
+const placePattern = /#[a-z][a-z0-9-]{0,60}$/;
 
 const nothingShared = {
   type: 'sharing',
@@ -43,6 +47,8 @@ class Membership {
   readonly shownScreen = signal<SharedScreen | undefined>(undefined);
   /** The passed steps that the server has stored. */
   readonly confirmed = signal<readonly string[]>([]);
+  /** The steps that passed in this browser while the learner was not signed in. */
+  readonly unclaimed = signal<readonly string[]>([]);
   /** The versions of the learner's files in the class, by lesson. Undefined while there is no connection. */
   readonly savedVersions = signal<MessageOf<'saved'>['versions'] | undefined>(undefined);
   /** What the learner should know about the last exchange of files. */
@@ -77,6 +83,31 @@ class Membership {
     return isOverdue(assignment, grade, this.nowMs.value);
   }
 
+  /** Reports the unclaimed steps as the learner's own, or never asks about them again. */
+  claim(isOwn: boolean): void {
+    const places = this.unclaimed.value;
+    this.unclaimed.value = [];
+    if (!isOwn)
+      storeClassItem('disowned', [readClassItem('disowned') ?? [], places].flat().join(' '));
+    for (const place of isOwn ? places : []) {
+      const [lesson = '', step = ''] = place.split('#');
+      if (wasShown(place)) this.outbox.add({ type: 'show-me', lesson, step });
+      this.outbox.add({ type: 'checked', lesson, step, passed: true, found: '' });
+    }
+  }
+
+  async #findUnclaimed(): Promise<void> {
+    const ticks = await readTicks();
+    const known = new Set([
+      ...this.confirmed.value,
+      ...(readClassItem('disowned')?.split(' ') ?? []),
+      ...this.outbox.unsent.value.flatMap((each) =>
+        each.type === 'checked' && each.passed ? `${each.lesson}#${each.step}` : [],
+      ),
+    ]);
+    this.unclaimed.value = ticks.filter((place) => !known.has(place) && placePattern.test(place));
+  }
+
   async #deliver(message: LastingMessage & { readonly id: string }): Promise<Outcome> {
     const outcome = await this.connection.deliver(message);
     if (outcome === 'stored' && message.type === 'checked' && message.passed) {
@@ -95,7 +126,8 @@ class Membership {
         if (readClassToken() !== this.token) return;
         storeClassItem('user', message.user);
         rememberClass(message);
-        void takeTicks(message.passed);
+        void takeTicks(message);
+        this.#findUnclaimed().catch(() => undefined);
         void this.outbox.flush();
         return;
       case 'waiting':

@@ -1,41 +1,56 @@
+import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { download } from '../../islands/download.ts';
 import { siteUrl } from '../../site-url.ts';
+import { flush } from '../../work/flush.ts';
+import { deleteAllWork, readStoredWork, type StoredLesson, zipOf } from '../../work/stored-work.ts';
 import { enterOnce, newMessageId } from '../class-connection.ts';
 import { storeClassItem, storeClassToken } from '../class-token.ts';
 import { Button } from '../shared-views.tsx';
 import { fileSync, isStoredInClass } from './file-sync.ts';
-import { deleteLocalWork, type LocalWork, readLocalWork, zipOf } from './local-work.ts';
 import { membership } from './membership.ts';
 import { readMyClasses } from './my-classes.ts';
 import { countUnsent } from './outbox.ts';
 import { texts } from './texts.ts';
 
 /** Shows what only this browser has, and signs the learner out. No lab may run on its page. */
-export function SignOut({ onDone }: { onDone(): void }): VNode | null {
-  const [work, setWork] = useState<LocalWork | undefined>(undefined);
+export function SignOut({
+  onDone,
+  blocked,
+}: {
+  onDone(): void;
+  readonly blocked: ReadonlySignal<string>;
+}): VNode | null {
+  const [work, setWork] = useState<readonly StoredLesson[] | 'unreadable' | undefined>(undefined);
   const [news, setNews] = useState('');
   const rounds = fileSync.rounds.value;
-  useEffect(() => void readLocalWork().then(setWork), [rounds]);
+  useEffect(() => void read().then(setWork), [rounds]);
   if (work === undefined) return null;
   const me = membership.me.value;
   const signOut = async (isDeleting: boolean) => {
     // Another tab may have saved more meanwhile.
+    const isWhole = await flush();
     await fileSync.run();
-    const loss = lossOf(await readLocalWork());
+    const loss = `${isWhole ? '' : texts.tabIsSilent} ${lossOf(await read())}`.trim();
     if (isDeleting && loss !== '' && !confirm(`${loss} ${texts.deleteSure}`)) return;
     setNews(texts.signingOut);
     await endMembership(isDeleting).then(onDone, () => setNews(texts.notDeleted));
   };
   return (
     <div class="class-ui class-stack">
-      <p>
-        <strong>{membership.trouble.value || fill(texts.signedIn, { name: me?.name })}</strong>{' '}
-        <a href={siteUrl(`${lang}/`)}>{texts.toCourse}</a>
-      </p>
+      {blocked.value ? (
+        <strong role="alert" data-trouble="true">
+          {blocked.value}
+        </strong>
+      ) : (
+        <p>
+          <strong>{membership.trouble.value || fill(texts.signedIn, { name: me?.name })}</strong>{' '}
+          <a href={siteUrl(`${lang}/`)}>{texts.toCourse}</a>
+        </p>
+      )}
       <p>
         {lossOf(work) || texts.allStored} {texts.signOutUse}
       </p>
@@ -48,7 +63,7 @@ export function SignOut({ onDone }: { onDone(): void }): VNode | null {
       <p class="class-actions">
         <Button
           label={texts.exportWork}
-          onClick={async () => download('my-work.zip', zipOf(await readLocalWork()))}
+          onClick={() => downloadWork().catch(() => setNews(texts.unreadable))}
         />
         <Button kind="primary" label={texts.signOutAndDelete} onClick={() => signOut(true)} />
         <Button label={texts.signOutAndKeep} onClick={() => signOut(false)} />
@@ -58,16 +73,28 @@ export function SignOut({ onDone }: { onDone(): void }): VNode | null {
   );
 }
 
+const read = () => readStoredWork().catch(() => 'unreadable' as const);
+
+async function downloadWork(): Promise<void> {
+  await flush();
+  download('my-work.zip', await zipOf(await readStoredWork()));
+}
+
 /** Says what the server has not confirmed. Empty if it has confirmed everything. */
-function lossOf(work: LocalWork): string {
-  // The class knows a drill by its fault, not by its seed.
-  const steps = work.passed.filter(
-    (place) => !/^drills\/\d/.test(place) && !membership.confirmed.value.includes(place),
-  ).length;
-  const files = Object.entries(work.files).filter(([name, text]) => {
-    const [, lesson = '', key = ''] = /^([^/]+\/[^/]+)\/(.*)/s.exec(name) ?? [];
-    return !isStoredInClass(lesson, key, text);
-  }).length;
+function lossOf(work: readonly StoredLesson[] | 'unreadable'): string {
+  if (work === 'unreadable') return texts.unreadable;
+  const steps = work
+    // The class knows a drill by its fault, not by its seed.
+    .filter(({ id }) => !/^drills\/\d/.test(id))
+    .flatMap(({ id, passed }) =>
+      passed.filter((step) => !membership.confirmed.value.includes(`${id}#${step}`)),
+    ).length;
+  const files = work.flatMap(({ id, files: own, drafts, leftOut }) => [
+    ...leftOut,
+    ...Object.entries({ ...own, ...drafts }).filter(
+      ([key, text]) => !isStoredInClass(id, key, text),
+    ),
+  ]).length;
   const messages = Math.max(membership.outbox.unsent.value.length, countUnsent(readMyClasses()));
   return steps + files + messages === 0 ? '' : fill(texts.onlyHere, { steps, files, messages });
 }
@@ -81,7 +108,7 @@ async function endMembership(isDeleting: boolean): Promise<void> {
   for (const other of readMyClasses()) if (other.token !== token) await signOutOf(other.token);
   // The other tabs notice this and leave their labs.
   storeClassToken(undefined);
-  if (isDeleting) await deleteLocalWork();
+  if (isDeleting) await deleteAllWork();
   else storeClassItem('left-by', name);
 }
 

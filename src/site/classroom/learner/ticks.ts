@@ -1,21 +1,38 @@
-import { withPassedStep } from '../../../course/progress.ts';
-import { changeProgress, readProgress } from '../../islands/progress-store.ts';
+import { isLessonId } from '../../../classroom/work/work-limits.ts';
+import { changeProgress, lessonsWithProgress, readProgress } from '../../work/progress-store.ts';
+import { markShown } from '../../work/shown-steps.ts';
 import { readClassItem, storeClassItem } from '../class-token.ts';
+import { isDrill } from '../work/drill-work.ts';
 
-/** The class's ticks are stored like the progress in one more version of the lesson. */
-export const classVersion = 'class';
+interface Results {
+  readonly passed: readonly string[];
+  readonly helped: readonly string[];
+}
 
 /** Ticks the steps that the learner has passed elsewhere. Takes each once, so the learner can start a lesson again. */
-export async function takeTicks(passed: readonly string[]): Promise<void> {
+export async function takeTicks({ passed, helped }: Results): Promise<void> {
+  for (const place of helped) markShown(place);
   const taken = new Set(readClassItem('ticks')?.split(' '));
-  for (const place of passed.filter((each) => !taken.has(each))) {
-    const [id = '', step = ''] = place.split('#');
-    const version = { id, contentHash: classVersion };
-    if (Object.hasOwn((await readProgress(version)).passedAtMs, step)) continue;
-    await changeProgress(version, (progress) =>
-      withPassedStep({ ...progress, files: {} }, step, Date.now()),
-    );
+  const fresh = passed.filter((each) => !taken.has(each)).map((place) => place.split('#'));
+  const nowMs = Date.now();
+  let isStored = true;
+  for (const [id = '', places] of Map.groupBy(fresh, ([lesson]) => lesson)) {
+    const times = Object.fromEntries(places.map(([, step]) => [step, nowMs]));
+    const isKept = await changeProgress({ id, contentHash: '' }, (progress) => ({
+      ...progress,
+      passedAtMs: { ...times, ...progress.passedAtMs },
+    }));
+    isStored &&= isKept;
   }
-  storeClassItem('ticks', passed.join(' '));
+  if (isStored) storeClassItem('ticks', passed.join(' '));
   document.dispatchEvent(new Event('lab:progress'));
+}
+
+/** Returns the steps that have passed in this browser, as `<lesson>#<step>`. Drills report themselves. */
+export async function readTicks(): Promise<readonly string[]> {
+  const ids = (await lessonsWithProgress()).filter((id) => isLessonId(id) && !isDrill(id));
+  const all = await Promise.all(ids.map((id) => readProgress({ id, contentHash: '' })));
+  return all.flatMap(({ lessonId, passedAtMs }) =>
+    Object.keys(passedAtMs).map((step) => `${lessonId}#${step}`),
+  );
 }

@@ -1,26 +1,33 @@
 import { handInBytesMax, jsonBytes, lessonBytesMax } from '../../../classroom/work/work-limits.ts';
 import type { HandInFiles } from '../../../classroom/work/work-schemas.ts';
-import { readProgress } from '../../islands/progress-store.ts';
-import { readAllDrafts } from '../../lab/editor/drafts.ts';
-import { type FileList, filesOf, fitFiles, isOwnWork, listOf } from './file-list.ts';
+import { readAllDrafts } from '../../work/drafts.ts';
+import { type FileList, filesOf, listOf } from '../../work/file-list.ts';
+import { heldLab } from '../../work/flush.ts';
+import { readProgress } from '../../work/progress-store.ts';
+import { fitFiles, isOwnWork } from './fit-files.ts';
 
 /** Returns the newest version of each file that the learner has edited in a lesson. */
 export async function readEditedFiles(id: string): Promise<FileList> {
   return listOf((await readProgress({ id, contentHash: '' })).files);
 }
 
-/** Returns the files for a hand-in, and the names of those that do not fit. */
+/**
+ * Returns the files for a hand-in, and the names of those that do not fit. A lesson whose lab runs in this tab gives the
+ * files on the screen. Call `flush` first.
+ */
 export async function collectFiles(
   lessons: readonly string[],
 ): Promise<{ readonly files: HandInFiles; readonly leftOut: readonly string[] }> {
   const files: HandInFiles = {};
   const leftOut: string[] = [];
   for (const lesson of lessons) {
-    const own = Object.entries(await readEditedFiles(lesson)).filter(([key]) => isOwnWork(key));
+    const stored = await readProgress({ id: lesson, contentHash: '' });
+    const onScreen = heldLab()?.lessonId === lesson ? await heldLab()?.files() : undefined;
+    const own = Object.entries(listOf(onScreen ?? stored.files)).filter(([key]) => isOwnWork(key));
     const bytesMax = Math.min(lessonBytesMax, handInBytesMax - jsonBytes(files) - 200);
     const fitted = fitFiles({}, Object.fromEntries(own), bytesMax);
     if (0 < Object.keys(fitted.list).length) files[lesson] = filesOf(fitted.list);
-    leftOut.push(...fitted.leftOut);
+    leftOut.push(...fitted.leftOut, ...(stored.leftOut ?? []).filter(isOwnWork));
   }
   return { files, leftOut };
 }

@@ -2,7 +2,7 @@ import type { Signal } from '@preact/signals';
 import type { Sandbox } from '../../../runtime/provider.ts';
 import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
-import type { Drafts } from './drafts.ts';
+import type { Drafts } from '../../work/drafts.ts';
 import type { ProgramRunner } from './program-runner.ts';
 
 export interface FilePlace {

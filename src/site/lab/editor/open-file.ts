@@ -75,7 +75,7 @@ export class OpenFile implements FilePlace {
     if (this.editor.isDirty) this.status.value = words.draftIsBack;
   }
 
-  async #write(text: string, { sandbox, runner, words }: EditorContext): Promise<void> {
+  async #write(text: string, { sandbox, runner, words, drafts }: EditorContext): Promise<void> {
     try {
       await sandbox().files.write(this.machine, this.path, text);
     } catch (error) {
@@ -83,6 +83,7 @@ export class OpenFile implements FilePlace {
       this.status.value = fill(words.saveFailed, { name: this.name, reason });
       throw error;
     }
+    drafts.logSave(this.id, text);
     this.status.value = '';
     void runner.saved(this.machine, this.path);
   }

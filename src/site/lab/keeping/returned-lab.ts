@@ -1,15 +1,15 @@
 import type { LessonProgress } from '../../../course/progress.ts';
+import type { ListedLab } from '../../../runtime/indexed-lab-store.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import type { LabNotes } from '../panes/lab-notes.tsx';
 import type { RunningLab } from '../running-lab.ts';
-import type { SavedLab } from './lab-slot.ts';
 
 interface ReturnedLab {
   readonly app: RunningLab;
   readonly notes: LabNotes;
   /** Other labs of this lesson that the browser has kept. */
-  readonly others: readonly SavedLab[];
+  readonly others: readonly ListedLab[];
   switchTo(slot: string): void;
 }
 

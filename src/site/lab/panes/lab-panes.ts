@@ -3,7 +3,7 @@ import type { Sandbox } from '../../../runtime/provider.ts';
 import { textsIn } from '../../../ui/translate.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
-import { Drafts } from '../editor/drafts.ts';
+import { Drafts } from '../../work/drafts.ts';
 import type { Editor } from '../editor/editor.ts';
 import type { PanelContext } from '../panels/panel-context.ts';
 import type { EditHow } from '../running-lab.ts';

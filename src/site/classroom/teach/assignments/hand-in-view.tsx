@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { LearnerView } from '../../../../classroom/messages/server-messages.ts';
 import type { Assignment } from '../../../../classroom/work/work-schemas.ts';
-import { listOf, placeOf } from '../../work/file-list.ts';
+import { listOf, placeOf } from '../../../work/file-list.ts';
 import { texts } from '../texts.ts';
 import { fetchHandIn, fetchLesson } from './hand-ins.ts';
 

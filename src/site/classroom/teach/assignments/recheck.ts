@@ -12,9 +12,9 @@ import { strings } from '../../../i18n/strings.ts';
 import { execIn } from '../../../lab/exec.ts';
 import { toOverlay } from '../../../lab/keeping/restore.ts';
 import type { LessonData } from '../../../lessons/lesson-page.ts';
+import { listOf, placeOf } from '../../../work/file-list.ts';
 import { lessonsOf } from '../../work/collect-work.ts';
 import { isDrill } from '../../work/drill-work.ts';
-import { listOf, placeOf } from '../../work/file-list.ts';
 import {
   editsOf,
   judgePatiently,

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { jsonBytes } from '../../../classroom/work/work-limits.ts';
-import { type FileList, filesOf, fitFiles } from './file-list.ts';
+import { jsonBytes } from '../../classroom/work/work-limits.ts';
+import { fitFiles } from '../classroom/work/fit-files.ts';
+import { type FileList, filesOf } from './file-list.ts';
 import { hashesOf, mergeFiles } from './merge-files.ts';
 
 const a = 'worker1/home/learner/a.ts';
@@ -59,4 +60,13 @@ test('the largest files are left out, and the class keeps its earlier version of
   const { list, leftOut } = fitFiles({ [a]: 'old' }, { [a]: '字'.repeat(400), [copy]: 'x' }, 1_000);
   expect({ list, leftOut }).toEqual({ list: { [a]: 'old', [copy]: 'x' }, leftOut: [a] });
   expect(jsonBytes(filesOf(list))).toBeLessThan(1_000);
+});
+
+test('an import puts other versions beside the own ones, and a second import adds nothing', () => {
+  const own = { 'w/a.ts': '1', 'w/a.b/.rc': '1', 'w/a.b/.rc.imported': '2' };
+  const imported = { 'w/a.ts': '2', 'w/a.b/.rc': '3', 'w/new': '4' };
+  const { take, copies } = mergeFiles(own, imported, { hashes: {} });
+  expect(take).toEqual({ 'w/a.imported.ts': '2', 'w/a.b/.rc.imported-2': '3', 'w/new': '4' });
+  expect(copies).toEqual(['w/a.imported.ts', 'w/a.b/.rc.imported-2']);
+  expect(mergeFiles({ ...own, ...take }, imported, { hashes: {} }).copies).toEqual([]);
 });

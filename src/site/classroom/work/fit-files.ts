@@ -1,30 +1,5 @@
 import { isWorkPath, jsonBytes } from '../../../classroom/work/work-limits.ts';
-import type { SavedFiles } from '../../../course/progress.ts';
-
-/** A lesson's files by `<machine><path>`, such as `worker1/home/learner/a.ts`. */
-export type FileList = Readonly<Record<string, string>>;
-
-export function listOf(files: SavedFiles): FileList {
-  return Object.fromEntries(
-    Object.entries(files).flatMap(([machine, saved]) =>
-      Object.entries(saved).map(([path, text]) => [machine + path, text]),
-    ),
-  );
-}
-
-export function placeOf(key: string): { readonly machine: string; readonly path: string } {
-  const at = key.indexOf('/');
-  return { machine: key.slice(0, at), path: key.slice(at) };
-}
-
-export function filesOf(list: FileList): SavedFiles {
-  const files: Record<string, Record<string, string>> = {};
-  for (const [key, text] of Object.entries(list)) {
-    const { machine, path } = placeOf(key);
-    files[machine] = { ...files[machine], [path]: text };
-  }
-  return files;
-}
+import { type FileList, placeOf } from '../../work/file-list.ts';
 
 /** Logs and installed packages are not a learner's work. */
 export function isOwnWork(key: string): boolean {

@@ -1,5 +1,6 @@
-import { type LessonVersion, readProgress } from '../../islands/progress-store.ts';
-import { storageName } from '../../site-url.ts';
+import { storageName } from '../site-url.ts';
+import { type LessonVersion, readProgress } from './progress-store.ts';
+import { withStorage } from './tab.ts';
 
 const keyOf = (place: string) => storageName(`shown:${place}`);
 
@@ -7,7 +8,7 @@ const keyOf = (place: string) => storageName(`shown:${place}`);
 export function recordShownSteps(lesson: LessonVersion): void {
   const record = async (step: string) => {
     if (!Object.hasOwn((await readProgress(lesson)).passedAtMs, step))
-      localStorage.setItem(keyOf(`${lesson.id}#${step}`), '');
+      markShown(`${lesson.id}#${step}`);
   };
   document.addEventListener('lesson:show-me', (event) => {
     // Without storage, there are no ticks to hand in either.
@@ -15,6 +16,10 @@ export function recordShownSteps(lesson: LessonVersion): void {
   });
 }
 
+export function markShown(place: string): void {
+  withStorage((storage) => storage.setItem(keyOf(place), ''));
+}
+
 export function wasShown(place: string): boolean {
-  return localStorage.getItem(keyOf(place)) !== null;
+  return withStorage((storage) => storage.getItem(keyOf(place)) !== null) === true;
 }

@@ -1,6 +1,7 @@
-import { checksumOf } from '../../../course/checksum.ts';
-import { freePath } from '../../transfer/merge-work.ts';
-import { type FileList, isOwnWork } from './file-list.ts';
+import { checksumOf } from '../../course/checksum.ts';
+import { type FileList, filesOf, listOf } from './file-list.ts';
+import { freePath } from './free-path.ts';
+import type { StoredProgress } from './progress-store.ts';
 
 /** What a browser remembers of the class's files in one lesson. */
 export interface SeenFiles {
@@ -33,15 +34,15 @@ export function hashesOf(list: FileList): FileList {
   return Object.fromEntries(Object.entries(list).map(([key, text]) => [key, hashOfText(text)]));
 }
 
-/** Compares the browser's files and the class's with what the browser has seen last. No edit is lost. */
+/**
+ * Compares the browser's files and those from elsewhere with what the browser has seen of them last. An imported file
+ * has never been seen. No edit is lost, and a second merge changes nothing.
+ */
 export function mergeFiles(own: FileList, theirs: FileList, seen: SeenFiles): FileMerge {
   const isEdited = (key: string, text: string) => hashOfText(text) !== seen.hashes[key];
   const give = Object.fromEntries(
     Object.entries(own).filter(
-      ([key, text]) =>
-        isOwnWork(key) &&
-        text !== theirs[key] &&
-        (theirs[key] === undefined || isEdited(key, text)),
+      ([key, text]) => text !== theirs[key] && (theirs[key] === undefined || isEdited(key, text)),
     ),
   );
   const take: Record<string, string> = {};
@@ -55,8 +56,17 @@ export function mergeFiles(own: FileList, theirs: FileList, seen: SeenFiles): Fi
       const copy = freePath({ ...theirs, ...own, ...take }, key, text);
       Object.assign(take, { [copy]: text });
       Object.assign(give, { [copy]: text });
-      copies.push(copy);
+      if (own[copy] === undefined) copies.push(copy);
     }
   }
   return { take, give, copies };
+}
+
+/** Adds the files that a merge has taken. The lesson's lab writes them to its machines. */
+export function withTaken(progress: StoredProgress, take: FileList, nowMs: number): StoredProgress {
+  const own = listOf(progress.files);
+  const keys = Object.keys(take).filter((key) => take[key] !== own[key]);
+  if (keys.length === 0) return progress;
+  const incoming = [...new Set([...(progress.incoming ?? []), ...keys])];
+  return { ...progress, savedAtMs: nowMs, files: filesOf({ ...own, ...take }), incoming };
 }

@@ -1,0 +1,108 @@
+import { storageName } from '../site-url.ts';
+import { flushTab, heldLab } from './flush.ts';
+import { isOpenElsewhere } from './open-slots.ts';
+import { itemsBelow, tabId, withStorage } from './tab.ts';
+
+// The editor's texts are named by the id of their pane, `file:<machine>:<path>`.
+
+/** The drafts as this tab has last read or written them, by key. Any other text is another tab's. */
+const known = new Map<string, string>();
+
+/** The unsaved texts of a lesson's files. They outlast the page. */
+export class Drafts {
+  readonly #lessonId: string;
+  readonly #prefix: string;
+
+  constructor(lessonId: string) {
+    this.#lessonId = lessonId;
+    this.#prefix = storageName(`draft:${lessonId}:`);
+  }
+
+  get fileIds(): readonly string[] {
+    return itemsBelow(this.#prefix).map(([fileId]) => fileId);
+  }
+
+  read(fileId: string): string | undefined {
+    const text = this.#stored(fileId);
+    if (text !== undefined) known.set(this.#prefix + fileId, text);
+    return text;
+  }
+
+  /** Sends the event `work:draft-lost` if the text does not fit. The browser still asks before the page is left. */
+  keep(fileId: string, text: string): void {
+    const key = this.#prefix + fileId;
+    const other = this.#stored(fileId);
+    if (other !== undefined && other !== known.get(key) && other !== text)
+      setAside(this.#lessonId, fileId, other);
+    known.set(key, text);
+    // An older draft must not stay if this one does not fit.
+    withStorage((storage) => storage.removeItem(key));
+    if (!write(key, text) && withStorage(() => true))
+      document.dispatchEvent(new CustomEvent('work:draft-lost', { detail: nameOf(fileId) }));
+  }
+
+  /** Leaves another tab's draft alone. */
+  drop(fileId: string): void {
+    const key = this.#prefix + fileId;
+    if (this.#stored(fileId) === known.get(key)) withStorage((storage) => storage.removeItem(key));
+  }
+
+  dropAll(): void {
+    for (const fileId of this.fileIds)
+      withStorage((storage) => storage.removeItem(this.#prefix + fileId));
+  }
+
+  /** Logs a save before the editor confirms it, because the machines take a moment to persist it. */
+  logSave(fileId: string, text: string): void {
+    const { slot, isTakenOver } = heldLab() ?? {};
+    if (slot === undefined) return;
+    // The log belongs to the tab that holds the lab.
+    if (isTakenOver || isOpenElsewhere(slot)) setAside(this.#lessonId, fileId, text);
+    else write(`${savesPrefix(slot)}${fileId}`, text);
+    void flushTab();
+  }
+
+  #stored(fileId: string): string | undefined {
+    return withStorage((storage) => storage.getItem(this.#prefix + fileId)) ?? undefined;
+  }
+}
+
+function write(key: string, text: string): boolean {
+  return (
+    withStorage((storage) => {
+      storage.setItem(key, text);
+      return true;
+    }) === true
+  );
+}
+
+const nameOf = (fileId: string) => fileId.slice(fileId.lastIndexOf('/') + 1);
+const savesPrefix = (slot: string) => `saves:${slot}:`;
+
+export type LoggedSaves = readonly (readonly [fileId: string, text: string])[];
+
+/** Returns the saves that the slot's stored machines may lack. */
+export function readSaves(slot: string): LoggedSaves {
+  return itemsBelow(savesPrefix(slot));
+}
+
+/** Takes saves out of the log. A newer save of the same file stays. */
+export function clearSaves(slot: string, saves: LoggedSaves = readSaves(slot)): void {
+  for (const [fileId, text] of saves) {
+    const key = savesPrefix(slot) + fileId;
+    withStorage((storage) => storage.getItem(key) === text && storage.removeItem(key));
+  }
+}
+
+/** Stores a text that another tab's text has displaced. The page of stored work offers it for download. */
+function setAside(lessonId: string, fileId: string, text: string): void {
+  write(storageName(`aside:${lessonId}:${fileId}.${tabId.slice(0, 4)}`), text);
+}
+
+/** Returns the unsaved or the displaced texts of all lessons, by `<lesson>/<machine>/<path>`. */
+export function readAllDrafts(kind: 'draft' | 'aside' = 'draft'): Readonly<Record<string, string>> {
+  const items = itemsBelow(storageName(`${kind}:`));
+  return Object.fromEntries(
+    items.map(([name, text]) => [name.replace(/:file:([^:]+):/, '/$1'), text]),
+  );
+}

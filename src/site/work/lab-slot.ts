@@ -1,0 +1,119 @@
+import { IndexedLabStore, type ListedLab } from '../../runtime/indexed-lab-store.ts';
+import { isConfined } from '../playground/confinement.ts';
+import { isOfThisCourse, storageName } from '../site-url.ts';
+import { clearSaves } from './drafts.ts';
+import { isOpenElsewhere, markClosed, markOpen } from './open-slots.ts';
+import { newName, openChannel } from './tab.ts';
+
+/** How long to wait for other tabs to report the slots that they use, in milliseconds. */
+const answerMs = 80;
+/** How long to wait for a tab that has marked its slot as open. That tab is busy or has crashed. */
+const busyAnswerMs = 3000;
+
+/** The id under which a tab stores the machines of a lesson. */
+export interface LabSlot {
+  readonly id: string;
+  /** Other saved labs of the lesson that the learner may prefer, newest first. Empty after a reload. */
+  readonly others: readonly ListedLab[];
+  /** The slot of another tab that runs this lesson. Only set when this tab has just chosen a different one. */
+  readonly inOtherTab?: string | undefined;
+  /** The size of all saved labs of the course. */
+  readonly storedBytes?: number;
+}
+
+/**
+ * Chooses the slot that the tab used before a reload, or the newest one that no other tab uses, or a new one. Machines
+ * from an earlier version of the lesson come back too. A tab that does not respond loses its slot, and with it the
+ * lease. Rejects if the saved labs cannot be listed.
+ */
+export async function chooseSlot(lessonId: string, contentHash: string): Promise<LabSlot> {
+  const prefix = storageName(`${lessonId}@`);
+  if (isConfined()) return { id: prefix, others: [] };
+  const all = await listLabs();
+  const kept = all.filter(({ id }) => id.startsWith(prefix));
+  const own = readOwn(prefix);
+  const candidates = [...(own === undefined ? [] : [own]), ...kept.map(({ id }) => id)];
+  // On a first visit nothing depends on the other tabs, so the lab does not wait for them.
+  const used = candidates.length === 0 ? new Set<string>() : await slotsInUse(candidates);
+  const slot = candidates.find((id) => !used.has(id)) ?? newSlot(lessonId, contentHash);
+  useSlot(slot);
+  const storedBytes = all.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  if (slot === own) return { id: slot, others: [], storedBytes };
+  const others = kept.filter(({ id }) => id !== slot && !used.has(id));
+  return { id: slot, others, inOtherTab: candidates.find((id) => used.has(id)), storedBytes };
+}
+
+export function newSlot(lessonId: string, contentHash: string): string {
+  return storageName(`${lessonId}@${contentHash}/${newName()}`);
+}
+
+/** Returns the saved labs of this course, newest first. */
+export async function listLabs(): Promise<readonly ListedLab[]> {
+  const all = (await (await IndexedLabStore.open())?.list('')) ?? [];
+  return all.filter(({ id }) => isOfThisCourse(id));
+}
+
+/** Whether the browser has kept machines of a lesson, that no other tab runs. */
+export async function hasLabToResume(lessonId: string): Promise<boolean> {
+  const kept = await (await IndexedLabStore.open())?.list(storageName(`${lessonId}@`));
+  return kept?.some(({ id }) => !isOpenElsewhere(id)) === true;
+}
+
+/** Deletes the machines of a slot. A tab that still runs them loses its lease. */
+export async function forgetSlot(slot: string): Promise<void> {
+  await (await IndexedLabStore.open())?.remove(slot);
+  clearSaves(slot);
+}
+
+const channel = openChannel('lab-slots');
+let claimed: string | undefined;
+
+/** Makes this tab the one that runs the machines of a slot, also after a reload. */
+export function useSlot(slot: string): void {
+  storeOwn(slot.slice(0, slot.indexOf('@') + 1), slot);
+  leaveSlot();
+  claimed = slot;
+  markOpen(slot);
+  addEventListener('pagehide', leaveSlot);
+  if (channel === undefined) return;
+  channel.onmessage = ({ data }) => {
+    if (data === 'who') channel.postMessage({ slot: claimed });
+  };
+}
+
+export function leaveSlot(): void {
+  if (claimed !== undefined && !isOpenElsewhere(claimed)) markClosed(claimed);
+  claimed = undefined;
+}
+
+async function slotsInUse(candidates: readonly string[]): Promise<ReadonlySet<string>> {
+  const used = new Set<string>();
+  if (channel === undefined) return used;
+  channel.onmessage = ({ data }) => {
+    if (typeof data?.slot === 'string') used.add(data.slot);
+  };
+  channel.postMessage('who');
+  const silent = () => candidates.filter((id) => isOpenElsewhere(id) && !used.has(id));
+  for (let waitedMs = 0; waitedMs < busyAnswerMs; waitedMs += answerMs) {
+    await new Promise((resolve) => setTimeout(resolve, answerMs));
+    if (silent().length === 0) break;
+  }
+  for (const id of silent()) markClosed(id);
+  return used;
+}
+
+function readOwn(prefix: string): string | undefined {
+  try {
+    return sessionStorage.getItem(`slot:${prefix}`) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function storeOwn(prefix: string, slot: string): void {
+  try {
+    sessionStorage.setItem(`slot:${prefix}`, slot);
+  } catch {
+    // Without storage, the tab takes the newest free slot after a reload.
+  }
+}

@@ -1,0 +1,140 @@
+import { emptyProgress, joinProgress, type LessonProgress } from '../../course/progress.ts';
+import { settled } from '../../runtime/indexed-requests.ts';
+import { inTransaction } from './progress-database.ts';
+
+/** A lesson and the version of its lab. */
+export interface LessonVersion {
+  readonly id: string;
+  readonly contentHash: string;
+}
+
+/** How the lesson's files relate to those of one saved lab. Files are named `<machine><path>`. */
+export interface LabFiles {
+  /** When the tab that may write for this lab took it, in ms since 1970. */
+  readonly lease: number;
+  /** The lab's files when they were last compared. */
+  readonly hashes: Readonly<Record<string, string>>;
+}
+
+/** Files are named `<machine><path>`. */
+export interface StoredProgress extends LessonProgress {
+  /** By slot. */
+  readonly labs?: Readonly<Record<string, LabFiles>>;
+  /** Files from another computer that no lab has received yet. */
+  readonly incoming?: readonly string[];
+  /** Files that only the machines have, because they are too large, too many or not text. */
+  readonly leftOut?: readonly string[];
+}
+
+/** It may run more than once, so it must have no other effect. */
+type Change = (progress: StoredProgress) => StoredProgress;
+
+/** The changes that are not stored yet, by lesson and in order. */
+const pending = new Map<string, { readonly lesson: LessonVersion; readonly changes: Change[] }>();
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Runs this tab's reads and writes in the order of the calls. */
+function inTurn<T>(task: () => Promise<T>): Promise<T> {
+  const done = queue.then(task);
+  queue = done.catch(() => undefined);
+  return done;
+}
+
+/** Returns the work on all versions of the lesson, from all tabs. Rejects if the storage cannot be read. */
+export function readProgress(lesson: LessonVersion): Promise<StoredProgress> {
+  const read = () => inTransaction('readonly', (store) => load(store, lesson));
+  return inTurn(async () => (await read().catch(read)) ?? withPending(joined(lesson, [])));
+}
+
+/**
+ * Changes the progress in one transaction. Returns false if the storage is full or blocked. The change then counts in
+ * this tab, and is tried again with the next one.
+ */
+export function changeProgress(lesson: LessonVersion, change: Change): Promise<boolean> {
+  return inTurn(async () => {
+    pending.set(lesson.id, {
+      lesson,
+      changes: [...(pending.get(lesson.id)?.changes ?? []), change],
+    });
+    const isStored = await write([]).catch(() => false);
+    announce('progress:changed', lesson.id);
+    return isStored;
+  });
+}
+
+/** Changes several lessons, all or none. Rejects if the storage is full or blocked. */
+export function changeLessons(
+  changes: readonly (readonly [LessonVersion, Change])[],
+): Promise<void> {
+  return inTurn(async () => {
+    if (!(await write(changes))) throw new DOMException('The storage is blocked.', 'SecurityError');
+    for (const [{ id }] of changes) announce('progress:changed', id);
+  });
+}
+
+/** Tries the changes again that could not be stored. Returns whether none is left. */
+export function flushProgress(): Promise<boolean> {
+  return inTurn(async () => pending.size === 0 || (await write([]).catch(() => false)));
+}
+
+/** Stores the pending changes and these. Each lesson is left with one record. */
+async function write(changes: readonly (readonly [LessonVersion, Change])[]): Promise<boolean> {
+  const isStored = await inTransaction('readwrite', async (store) => {
+    const lessons = [...pending.values()]
+      .map(({ lesson }) => lesson)
+      .concat(changes.map(([lesson]) => lesson));
+    for (const lesson of new Map(lessons.map((each) => [each.id, each])).values()) {
+      let next = await load(store, lesson);
+      for (const [{ id }, change] of changes) if (id === lesson.id) next = change(next);
+      store.delete(keysOf(lesson.id));
+      store.put(next, `${lesson.id}@${lesson.contentHash}`);
+    }
+    return true;
+  });
+  if (isStored) pending.clear();
+  return isStored === true;
+}
+
+async function load(store: IDBObjectStore, lesson: LessonVersion): Promise<StoredProgress> {
+  return withPending(joined(lesson, await settled(store.getAll(keysOf(lesson.id)))));
+}
+
+/** Earlier releases stored a record for each version of a lesson. */
+function joined(
+  { id, contentHash }: LessonVersion,
+  records: readonly StoredProgress[],
+): StoredProgress {
+  const others: Partial<StoredProgress> = Object.assign({}, ...records);
+  return { ...others, ...joinProgress(emptyProgress(id, contentHash), records) };
+}
+
+function withPending(progress: StoredProgress): StoredProgress {
+  const { changes = [] } = pending.get(progress.lessonId) ?? {};
+  return changes.reduce((before, change) => change(before), progress);
+}
+
+/** Returns the ids of the lessons that have any progress. Rejects if the storage cannot be read. */
+export function lessonsWithProgress(): Promise<readonly string[]> {
+  const read = () => inTransaction('readonly', (store) => settled(store.getAllKeys()));
+  return inTurn(async () => {
+    const keys = (await read().catch(read)) ?? [];
+    return [...new Set([...keys.map((key) => String(key).replace(/@.*/, '')), ...pending.keys()])];
+  });
+}
+
+/** Deletes the progress in all versions of a lesson. */
+export function forgetProgress(lessonId: string): Promise<void> {
+  return inTurn(async () => {
+    pending.delete(lessonId);
+    announce('progress:forgotten', lessonId);
+    await inTransaction('readwrite', (store) => settled(store.delete(keysOf(lessonId))));
+  });
+}
+
+function announce(type: string, lessonId: string): void {
+  globalThis.document?.dispatchEvent(new CustomEvent(type, { detail: lessonId }));
+}
+
+function keysOf(lessonId: string): IDBKeyRange {
+  return IDBKeyRange.bound(`${lessonId}@`, `${lessonId}@\uffff`);
+}

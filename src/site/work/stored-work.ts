@@ -1,0 +1,116 @@
+import { removeEndedDisks } from '../../runtime/disk/disk-leftovers.ts';
+import type { ListedLab } from '../../runtime/indexed-lab-store.ts';
+import { isOfThisCourse, storageName } from '../site-url.ts';
+import { readAllDrafts } from './drafts.ts';
+import { type FileList, listOf } from './file-list.ts';
+import { forgetSlot, listLabs } from './lab-slot.ts';
+import { slotsOfOtherTabs } from './open-slots.ts';
+import { forgetProgress, lessonsWithProgress, readProgress } from './progress-store.ts';
+import { withStorage } from './tab.ts';
+
+/** All that the browser has stored of one lesson, playground or drill. Files are named `<machine><path>`. */
+export interface StoredLesson {
+  readonly id: string;
+  readonly passed: readonly string[];
+  readonly files: FileList;
+  /** Unsaved texts, and those that another tab's have displaced. Their names end in `.unsaved`. */
+  readonly drafts: FileList;
+  /** The files that only the machines have. */
+  readonly leftOut: readonly string[];
+  readonly labs: readonly ListedLab[];
+}
+
+const closingTabsMsMax = 3_000;
+
+/** Returns the lessons that have any work. Rejects if the storage cannot be read. */
+export async function readStoredWork(): Promise<readonly StoredLesson[]> {
+  const labs = Map.groupBy(await listLabs(), ({ id }) =>
+    id.slice(storageName('').length, id.indexOf('@')),
+  );
+  const texts = Object.entries({ ...readAllDrafts(), ...readAllDrafts('aside') });
+  const drafts = Map.groupBy(texts, ([name]) => name.split('/', 2).join('/'));
+  const ids = new Set([...(await lessonsWithProgress()), ...labs.keys(), ...drafts.keys()]);
+  const all = [...ids].sort().map(async (id): Promise<StoredLesson> => {
+    const { passedAtMs, files, leftOut = [] } = await readProgress({ id, contentHash: '' });
+    const own = (drafts.get(id) ?? []).map(([name, text]) => [
+      `${name.slice(id.length + 1)}.unsaved`,
+      text,
+    ]);
+    return {
+      id,
+      passed: Object.keys(passedAtMs),
+      files: listOf(files),
+      drafts: Object.fromEntries(own),
+      leftOut,
+      labs: labs.get(id) ?? [],
+    };
+  });
+  return (await Promise.all(all)).filter(
+    (each) =>
+      0 <
+      each.passed.length + each.labs.length + Object.keys({ ...each.files, ...each.drafts }).length,
+  );
+}
+
+/** Returns the texts and passed steps of these lessons as a zip. */
+export async function zipOf(lessons: readonly StoredLesson[]): Promise<Uint8Array> {
+  const { strToU8, zipSync } = await import('fflate');
+  const passed = lessons.flatMap(({ id, passed: steps }) => steps.map((step) => `${id}#${step}`));
+  const entries = lessons.flatMap(({ id, files, drafts }) =>
+    Object.entries({ ...files, ...drafts }).map(([key, text]) => [`${id}/${key}`, strToU8(text)]),
+  );
+  return zipSync({
+    ...Object.fromEntries(entries),
+    'passed-steps.txt': strToU8(passed.join('\r\n')),
+  });
+}
+
+/** Deletes the steps, files, drafts and machines of a lesson. Its use of Show me stays on record. */
+export async function deleteLesson({ id, labs }: StoredLesson): Promise<void> {
+  for (const lab of labs) await forgetSlot(lab.id);
+  await forgetProgress(id);
+  const prefixes = [
+    ...['draft', 'aside'].map((kind) => storageName(`${kind}:${id}:`)),
+    `terminals:${storageName(id)}@`,
+  ];
+  withStorage((storage) => {
+    for (const key of Object.keys(storage))
+      if (prefixes.some((each) => key.startsWith(each))) storage.removeItem(key);
+  });
+}
+
+/** Deletes everything personal of this course. The caller must have told the other tabs to leave their labs. */
+export async function deleteAllWork(): Promise<void> {
+  await otherLabsClosed();
+  for (const id of await lessonsWithProgress()) await forgetProgress(id);
+  for (const { id } of await listLabs()) await forgetSlot(id);
+  for (const storage of [localStorage, sessionStorage]) {
+    for (const key of Object.keys(storage).filter(isPersonal)) storage.removeItem(key);
+  }
+  removeEndedDisks();
+}
+
+/** A lab that closes stores its terminals once more. The mark of a tab that has crashed never goes. */
+async function otherLabsClosed(): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const look = () => slotsOfOtherTabs().length === 0 && resolve();
+  addEventListener('storage', look);
+  setTimeout(resolve, closingTabsMsMax);
+  look();
+  await promise;
+  removeEventListener('storage', look);
+}
+
+/**
+ * Every personal key belongs to the class, or has the form `<kind>:<lesson>…`. Either part may carry the course's path.
+ * So a new kind of data is deleted without being listed here.
+ */
+function isPersonal(key: string): boolean {
+  const course = storageName('');
+  const own = key.startsWith(course) ? key.slice(course.length) : '';
+  return (
+    own.startsWith('classroom-') ||
+    isOfThisCourse(course + (/^[\w-]+:([^/]+\/.*)/s.exec(own)?.[1] ?? '')) ||
+    isOfThisCourse(/^(?:terminals|slot|open-slot|saves|unprepared):(.*)/s.exec(key)?.[1] ?? '')
+  );
+}
