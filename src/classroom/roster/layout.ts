@@ -1,6 +1,5 @@
+import { columnsNamed, headers, isHeader, isStudentNumber, type Row } from './headers.ts';
 import { RosterError } from './roster-error.ts';
-
-export type Row = readonly string[];
 
 /** Where the people are in a sheet. All positions count from 0. */
 export interface Layout {
@@ -11,53 +10,63 @@ export interface Layout {
   readonly id: number;
 }
 
-const nameHeader =
-  /^((学生|学员)?(姓名|名字)(name)?|(student|learner|full)?names?|student|学生|学员)$/;
-const givenHeader = /^((first|given)name|名)$/;
-const familyHeader = /^((last|family|sur)name|姓氏?)$/;
-const idHeader =
-  /^((学生)?[学學][号號].*|学籍号|学?工号|学[生员]编号|(student|matriculation)(id|no|number)|idnumber|sisuserid)$/;
-/** Counts only if no column matches `idHeader`. */
-const vagueIdHeader = /^(id|number|编号)$/;
-const rowNumberHeader = /^(序号|no|)$/;
-
-function columnsNamed(row: Row, header: RegExp): number[] {
-  const keys = row.map((cell) =>
-    cell
-      .normalize('NFKC')
-      .toLowerCase()
-      .replaceAll(/\(.*\)|\P{L}/gu, ''),
-  );
-  return keys.flatMap((key, at) => (header.test(key) ? at : []));
-}
-
-export function isHeader(row: Row): boolean {
-  const words = row.filter((cell) => !/\d/.test(cell));
-  return (
-    !row.some(isStudentNumber) &&
-    [nameHeader, familyHeader].some((header) => 0 < columnsNamed(words, header).length)
-  );
-}
-
-export function isStudentNumber(cell: string): boolean {
-  return /^'?[a-z_-]*\d[\w./+-]*$/i.test(cell.normalize('NFKC'));
-}
-
-/** Finds the columns by their headers, or else by their values. Throws RosterError if several fit. */
-export function layoutOf(rows: readonly Row[]): Layout {
+/**
+ * Finds the columns by their headers, or else by their values. A printed list may have several lists side by side.
+ * Throws RosterError if several columns fit.
+ */
+export function layoutsOf(rows: readonly Row[]): readonly Layout[] {
   const at = rows.findIndex(isHeader);
   const header = rows[at];
-  if (header === undefined) return layoutByValues(rows);
+  if (header === undefined) return [layoutByValues(rows)];
+  const body = rows.slice(at + 1);
+  const [names, ids] = [columnsNamed(header, headers.name), columnsNamed(header, headers.id)];
+  const isRepeated = (columns: readonly number[]) =>
+    new Set(columns.map((each) => header[each])).size === 1;
+  if (1 < names.length && names.length === ids.length && isRepeated(names) && isRepeated(ids))
+    return names.map((name, list) => ({ firstRow: at + 1, names: [name], id: ids[list] ?? -1 }));
+  const layout = { firstRow: at + 1, names: nameColumns(header) };
+  const firstPerson = body.findIndex((row) => !isAboutColumns(row, header, layout.names));
+  const id = idColumn(header, body, layout.names);
+  return [{ ...layout, firstRow: layout.firstRow + Math.max(0, firstPerson), id }];
+}
+
+function nameColumns(header: Row): readonly number[] {
   const named = (pattern: RegExp) => columnsNamed(header, pattern);
-  const parts = [...named(givenHeader), ...named(familyHeader)];
-  const hasParts = parts.length === 2 && named(nameHeader).length === 0;
-  const names = hasParts ? parts : [onlyOne(named(nameHeader))];
-  const ids = 0 < named(idHeader).length ? named(idHeader) : named(vagueIdHeader);
-  if (0 < ids.length) return { firstRow: at + 1, names, id: onlyOne(ids) };
-  const known = [...names, ...named(rowNumberHeader)];
-  if (columnsWith(rows.slice(at + 1), isStudentNumber).some((column) => !known.includes(column)))
+  const parts = [...named(headers.given), ...named(headers.family)];
+  const whole = named(headers.name);
+  if (parts.length === 2 && whole.length === 0) return parts;
+  const name = onlyOne(whole);
+  if (parts.length !== 1 || !named(headers.namePart).includes(name)) return [name];
+  return 0 < named(headers.given).length ? [...parts, name] : [name, ...parts];
+}
+
+function idColumn(header: Row, body: readonly Row[], names: readonly number[]): number {
+  const named = (pattern: RegExp) => columnsNamed(header, pattern);
+  const ids = 0 < named(headers.id).length ? named(headers.id) : named(headers.vagueId);
+  const filled = columnsWith(body, Boolean);
+  for (const columns of [ids, named(headers.username)]) {
+    const used = columns.filter((column) => filled.includes(column));
+    if (0 < used.length) return onlyOne(used);
+  }
+  // Beside e-mail addresses, numbers are grades. Elsewhere they may be student numbers under an unknown header.
+  if (0 < ids.length + named(headers.email).length) return -1;
+  const known = [...names, ...named(headers.rowNumber)];
+  if (columnsWith(body, isStudentNumber).some((column) => !known.includes(column)))
     throw new RosterError('whichColumns');
-  return { firstRow: at + 1, names, id: -1 };
+  return -1;
+}
+
+/**
+ * Whether a row below the header tells points or dates, in whatever language. In Canvas it has no user id. In Google
+ * Classroom it has half a name, and neither an address nor a number.
+ */
+function isAboutColumns(row: Row, header: Row, names: readonly number[]): boolean {
+  const cells = (pattern: RegExp) =>
+    columnsNamed(header, pattern).map((column) => row[column] ?? '');
+  const [ids, emails] = [[...cells(headers.id), ...cells(headers.vagueId)], cells(headers.email)];
+  if ([...ids, ...emails].some(Boolean)) return false;
+  if (header.some((cell) => /^SIS\b/.test(cell))) return 1 < ids.length;
+  return 0 < emails.length && ids.length === 0 && names.some((column) => !row[column]);
 }
 
 function layoutByValues(rows: readonly Row[]): Layout {

@@ -38,6 +38,27 @@ test.each(
       'latin1',
     ),
     'a total in the last column': '姓名,学号,序号\n李娜,0023001,1\n周杰,0023002,2\n,2,合计',
+    'Moodle in Chinese':
+      '名字,姓氏,学号,电子邮件地址\n娜,李,0023001,a@example.edu\n杰,周,0023002,b@example.edu',
+    'Moodle in German': 'Vorname;Nachname;ID-Nummer\n娜;李;0023001\n杰;周;0023002',
+    'a French list, whose Nom is the family name':
+      'Nom,Prénom,Numéro étudiant\n李,娜,0023001\n周,杰,0023002',
+    Brightspace:
+      'OrgDefinedId,Username,Last Name,First Name\n#0023001,#li,李,娜\n#0023002,#zhou,周,杰',
+    'GitHub Classroom':
+      'identifier,github_username,github_id,name\n0023001,li,9000,李娜\n0023002,zhou,9001,周杰',
+    'Canvas, with a translated row of points and its test user':
+      'Student,ID,SIS User ID,SIS Login ID,Section,Lab\n    Mögliche Punkte,,,,,10\n李娜,7,0023001,li,A,8\n周杰,8,0023002,zhou,A,8\n"Student, Test",9,,5f2c,A,',
+    'two lists side by side': '学号,姓名,成绩,学号,姓名,成绩\n0023001,李娜,,0023002,周杰,',
+    'a signature in the column of names': `${csv}\r\n,教师签名：`,
+    'a quotation mark that is not closed': '学号,姓名\n0023001,"李娜\n0023002,周杰',
+    'xls with an empty row and a number format': readFileSync(
+      new URL('testdata/xlwt.xls', import.meta.url),
+    ),
+    'Excel 2003 XML': `<?xml version="1.0"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet"><Worksheet ss:Name="S"><Table>
+      <Row><Cell/><Cell><Data>学号</Data></Cell><Cell><Data>姓名</Data></Cell></Row>
+      <Row><Cell ss:Index="2"><Data>0023001</Data></Cell><Cell><Data>李娜</Data></Cell></Row>
+      <Row><Cell/><Cell><Data>0023002</Data></Cell><Cell><Data>&#21608;&#x6770;</Data></Cell></Row></Table></Worksheet></Workbook>`,
     'split names': 'First name,Last name,ID number\n娜,李,0023001\n杰,周,0023002',
   }),
 )('reads %s', async (_, file) => {
@@ -48,6 +69,15 @@ test.each([
   ['陈静、杨磊、赵强', ['陈静', '杨磊', '赵强']],
   ['Ann, Ben, Cy', ['Ann', 'Ben', 'Cy']],
   ['王伟\n王伟\nAda Lovelace', ['王伟', '王伟', 'Ada Lovelace']],
+  [
+    'Last Name,First Name,Email Address,Lab 1\nDate,,,"Sep 14, 2026"\nPoints,,,10\nSum,Wing,w@example.edu,8',
+    ['Wing Sum'],
+  ],
+  ['First name,Last name,ID number,Role\nAda,Lovelace,,Student', ['Ada Lovelace']],
+  [
+    'Student,ID,SIS User ID,SIS Login ID\nPoints Possible,,,\n"Lovelace, Ada",700,,ada',
+    ['Lovelace, Ada'],
+  ],
   ['Name\n"Lovelace, Ada"', ['Lovelace, Ada']],
   ['Name\nLovelace, Ada\nTuring, Alan', ['Lovelace, Ada', 'Turing, Alan']],
 ])('reads the names in %j', async (text, names) => {
@@ -55,13 +85,7 @@ test.each([
 });
 
 test.each([
-  ['Row 3 repeats', '1,Ann\n\n1,Ben'],
-  ['Row 2 has the name Ben', '1,Ann\n,Ben'],
-  ['Row 2 has the number 2', '1,Ann\n2,'],
   ['Which columns', 'Student ID,Class\n1,A'],
-  ['rounded', '2.02301E+11,Ann'],
-  ['Row 1 is too long', 'x'.repeat(119)],
-  ['not closed', '1,"Ann\n2,Ben'],
   ['no people', '学号,姓名\n'],
   ['1,000 people', 'Ann\n'.repeat(1_001)],
   ['cannot be read', Buffer.from('1,Müller', 'latin1')],
@@ -92,4 +116,23 @@ test('asks which sheet and which columns, and takes the answers', () => {
 test('a row that repeats a person exactly is skipped and shown', async () => {
   const { people, skipped } = await read('1,Ann\n2,Ben\n1,Ann');
   expect([people.map(({ name }) => name), skipped]).toEqual([['Ann', 'Ben'], ['1 Ann']]);
+});
+
+test.each([
+  ['Row 3 repeats', '1,Ann\n\n1,Ben'],
+  ['Row 3 has the name Ben', '1,Ann\n\n,Ben'],
+  ['Row 2 has the number 2', '1,Ann\n2,'],
+  ['rounded', '1,Ann\n2.02301E+11,Ben'],
+  ['Row 2 is too long', `1,Ann\n2,${'x'.repeat(119)}`],
+])('doubts one row with "%s", and reads the others', async (message, file) => {
+  const { people, doubts } = await read(file);
+  expect(people).toEqual([{ id: '1', name: 'Ann' }]);
+  expect(doubts.map(({ error }) => error.message)).toEqual([expect.stringContaining(message)]);
+});
+
+test('a person may lack a number, and Blackboard’s usernames stand in where all do', async () => {
+  expect((await read('1,Ann\n,Ben')).people.at(-1)).toEqual({ id: '', name: 'Ben' });
+  const blackboard =
+    'Last Name,First Name,Username,Student ID\nLee,Ann,ann7,\nKim_PreviewUser,Bo,bo7_previewuser,';
+  expect((await read(blackboard)).people).toEqual([{ id: 'ann7', name: 'Ann Lee' }]);
 });

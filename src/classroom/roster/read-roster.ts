@@ -1,5 +1,6 @@
 import type { Person } from '../messages/client-messages.ts';
-import { isHeader, isStudentNumber, type Layout, layoutOf, type Row } from './layout.ts';
+import { columnsNamed, headers, isHeader, isStudentNumber, type Row } from './headers.ts';
+import { type Layout, layoutsOf } from './layout.ts';
 import { RosterError } from './roster-error.ts';
 import type { Sheet } from './sheets.ts';
 
@@ -13,29 +14,63 @@ export interface Roster {
   readonly people: readonly Person[];
   /** Rows such as a title, a total or a repeated person, which the user should see. */
   readonly skipped: readonly string[];
+  /** The rows that the user has to correct or skip. */
+  readonly doubts: readonly Doubt[];
+}
+
+export interface Doubt {
+  readonly person: Person;
+  readonly error: RosterError;
 }
 
 const peopleMax = 1_000;
-const footer = /^(合计|总计|共 ?\d|人数|(total|sum|points possible)\b)/i;
+/** No name begins or ends like this. */
+const label = /^(合计|总计|共 ?\d|人数|备注|制表|打印|points possible\b)|签[名字]|[:：]|^[\p{P}\p{S}]+$/iu;
+/** Sum is a family name too, so these count only as a whole name or number. */
+const labelWord =
+  /^(total|sum|summe|date|points|average|class average|signature|日期|平均分?)( \d+)?$/i;
+/** The test users of Canvas, Blackboard and Brightspace. */
+const testUser =
+  /^(student, test|test student|测试学生|学生, ?测试|testteilnehmer.*)$|_previewuser\b|^zz(demo|student)\b/i;
 
-/** Returns the people in a roster. Throws RosterError. */
+/** Returns the people in a roster. Throws RosterError only if the file as a whole cannot be read. */
 export function readRoster(sheets: readonly Sheet[], choice: RosterChoice = {}): Roster {
   const rows = rowsOf(sheets, choice);
-  const layout = choice.layout ?? layoutOf(rows);
   const people: Person[] = [];
-  const skipped: string[] = [];
-  for (const [at, row] of rows.entries()) {
-    // A printed list repeats its header on each page.
-    if (!row.some(Boolean) || isHeader(row)) continue;
-    const person = at < layout.firstRow ? undefined : personIn(row, layout);
-    const isRepeat = people.some(
-      ({ id, name }) => id !== '' && id === person?.id && name === person.name,
-    );
-    if (person === undefined || isRepeat) skipped.push(row.join(' ').trim());
-    else people.push(checked(person, people, layout, at + 1));
+  const doubts: Doubt[] = [];
+  const read = new Set<Row>();
+  const found = (choice.layout ? [choice.layout] : layoutsOf(rows)).flatMap((layout) =>
+    peopleIn(rows, layout),
+  );
+  for (const { person, at, isApart } of found) {
+    if (people.some(({ id, name }) => id !== '' && id === person.id && name === person.name))
+      continue;
+    const problem = problemOf(person, people) ?? (isApart && 'noNumber');
+    const value = person.id || person.name;
+    if (problem) doubts.push({ person, error: new RosterError(problem, { row: at + 1, value }) });
+    else people.push(person);
+    read.add(rows[at] ?? []);
+    if (peopleMax < people.length + doubts.length) throw new RosterError('tooMany');
   }
-  if (people.length === 0) throw new RosterError('noPeople');
-  return { people, skipped };
+  if (people.length + doubts.length === 0) throw new RosterError('noPeople');
+  const skipped = rows
+    .filter((row) => !read.has(row) && row.some(Boolean) && !isHeader(row))
+    .map((row) => row.filter(Boolean).join(' '));
+  return { people, skipped, doubts };
+}
+
+/** `isApart`: a name without a number, below the end of a list with numbers. It is likely a signature. */
+function peopleIn(
+  rows: readonly Row[],
+  layout: Layout,
+): readonly { person: Person; at: number; isApart: boolean }[] {
+  const found = rows.flatMap((row, at) => {
+    const person = at < layout.firstRow ? undefined : personIn(row, layout);
+    return person ? { person, at } : [];
+  });
+  const last = found.findLast(({ person }) => person.id !== '')?.at ?? rows.length;
+  const gap = rows.findIndex((row, at) => last < at && !row.some(Boolean));
+  return found.map((each) => ({ ...each, isApart: 0 <= gap && gap < each.at }));
 }
 
 /** Returns the rows of the chosen sheet, or of the only one that has any. Throws RosterError. */
@@ -49,28 +84,42 @@ function rowsOf(sheets: readonly Sheet[], { sheet }: RosterChoice): readonly Row
 }
 
 function personIn(row: Row, layout: Layout): Person | undefined {
+  // Brightspace writes # before its ids.
   const id = (row[layout.id] ?? '')
     .normalize('NFKC')
-    .replace(/^'/, '')
+    .replace(/^['#]/, '')
     .replace(/^(\d+)\.0$/, '$1');
   const parts = layout.names.map((column) => (row[column] ?? '').normalize('NFKC'));
   const isChinese = /^[\p{sc=Han} ]+$/u.test(parts.join(''));
   const name = isChinese ? parts.toReversed().join('').replaceAll(' ', '') : parts.join(' ').trim();
-  if (footer.test(row.find(Boolean) ?? '')) return undefined;
-  if (name === '' && (!isStudentNumber(id) || row.some((cell) => footer.test(cell))))
+  const isLabel = (cell: string) => label.test(cell) || labelWord.test(cell);
+  // A long number belongs to a person, whatever the name is. A short one may be a count.
+  if (isStudentNumber(id) && 4 < id.length)
+    return /_previewuser|^zzdemo/i.test(name) ? undefined : { id, name };
+  // A printed list repeats its header on each page.
+  if (isLabel(name) || isLabel(id) || testUser.test(name) || isRepeatedHeader(row, parts))
     return undefined;
+  if (name === '' && (!isStudentNumber(id) || row.some(isLabel))) return undefined;
   return { id, name };
 }
 
-function checked(person: Person, before: readonly Person[], layout: Layout, row: number): Person {
-  const { id, name } = person;
-  if (peopleMax <= before.length) throw new RosterError('tooMany');
-  if (100 < name.length || 40 < id.length) throw new RosterError('tooLong', { row });
-  if (name === '') throw new RosterError('noName', { row, value: id });
-  if (layout.id < 0) return person;
-  if (id === '') throw new RosterError('noNumber', { row, value: name });
-  if (/^[\d.,]+e\+\d+$/i.test(id)) throw new RosterError('roundedNumber', { row, value: id });
-  if (before.some((each) => each.id === id))
-    throw new RosterError('sameNumber', { row, value: id });
-  return person;
+function isRepeatedHeader(row: Row, names: Row): boolean {
+  return (
+    isHeader(row) &&
+    isHeader(names) &&
+    names.every((cell) =>
+      Object.values(headers).some((header) => 0 < columnsNamed([cell], header).length),
+    )
+  );
+}
+
+/** Returns what keeps a person from being added after the others. */
+export function problemOf(
+  { id, name }: Person,
+  others: readonly Person[],
+): RosterError['problem'] | undefined {
+  if (100 < name.length || 40 < id.length) return 'tooLong';
+  if (name === '') return 'noName';
+  if (/^[\d.,]+e\+\d+$/i.test(id)) return 'roundedNumber';
+  return id !== '' && others.some((each) => each.id === id) ? 'sameNumber' : undefined;
 }

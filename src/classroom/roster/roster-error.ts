@@ -14,11 +14,10 @@ export const rosterProblems = {
   sameNumber: 'Row {row} repeats the student number {value}.',
   roundedNumber:
     'Row {row}: the spreadsheet has rounded the number to {value}. Format the column as text and enter it again.',
-  openQuote: 'Row {row}: a quotation mark is not closed.',
   tooLong: 'Row {row} is too long. A name may have 100 characters, and a number 40.',
 } as const;
 
-/** A roster cannot be read without a guess. */
+/** A roster, or a row of it, cannot be read without a guess. */
 export class RosterError extends Error {
   override readonly name = 'RosterError';
   readonly problem: keyof typeof rosterProblems;

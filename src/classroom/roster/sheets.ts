@@ -1,11 +1,13 @@
 import { unzipSync } from 'fflate';
 import { parseCsv } from 'hucre/csv';
-import { type CellValue, readXls, readXlsx, type Workbook } from 'hucre/xlsx';
+import { type CellValue, readXlsx, type Workbook } from 'hucre/xlsx';
 import { decodeTextFile } from '../../base/text-file.ts';
 import { visibleText } from '../people/display-name.ts';
-import { isHeader, isStudentNumber, type Row } from './layout.ts';
+import { isHeader, isStudentNumber, type Row } from './headers.ts';
 import { RosterError } from './roster-error.ts';
+import { isSpreadsheetXml, sheetsOfXml } from './spreadsheet-xml.ts';
 import { isWebPage, tablesOfWebPage } from './web-page.ts';
+import { readXlsWithZeros } from './xls-zeros.ts';
 
 export interface Sheet {
   readonly name: string;
@@ -25,7 +27,7 @@ export function checkRosterSize(bytes: number): void {
 export async function sheetsOfFile(bytes: Uint8Array): Promise<readonly Sheet[]> {
   const startsWith = (...magic: number[]) => magic.every((byte, at) => bytes[at] === byte);
   try {
-    if (startsWith(0xd0, 0xcf, 0x11, 0xe0)) return sheetsOfWorkbook(await readXls(bytes));
+    if (startsWith(0xd0, 0xcf, 0x11, 0xe0)) return sheetsOfWorkbook(await readXlsWithZeros(bytes));
     if (!startsWith(0x50, 0x4b, 3, 4)) return sheetsOfText(decode(bytes));
     checkUnpackedSize(bytes);
     return sheetsOfWorkbook(await readXlsx(bytes, { readStyles: true }));
@@ -50,8 +52,11 @@ function sheetsOfWorkbook({ sheets }: Workbook): readonly Sheet[] {
     .filter(({ hidden, veryHidden }) => !hidden && !veryHidden)
     .map(({ name, rows, cells }) => ({
       name,
-      rows: rows.map((row, y) =>
-        row.map((value, x) => shownText(value, cells?.get(`${y},${x}`)?.style?.numFmt)),
+      // An empty row or cell is a hole in its array.
+      rows: Array.from(rows, (row: CellValue[] | undefined, y) =>
+        Array.from(row ?? [], (value, x) =>
+          shownText(value, cells?.get(`${y},${x}`)?.style?.numFmt),
+        ),
       ),
     }));
 }
@@ -78,9 +83,12 @@ function decode(bytes: Uint8Array): string {
 export function sheetsOfText(whole: string): readonly Sheet[] {
   checkRosterSize(whole.length);
   if (whole.includes('\0') || /^\s*%PDF/.test(whole)) throw new RosterError('unreadable');
+  if (isSpreadsheetXml(whole)) return sheetsOfXml(whole);
   if (isWebPage(whole)) return tablesOfWebPage(whole).map(sheetOfTable);
   // Excel writes the line `sep=;`, and reads `="007"` as text.
-  const text = whole.replace(/^sep=.$/im, '').replaceAll(/(?<!")=("\d+")/g, '$1');
+  const text = withoutOpenQuotes(
+    whole.replace(/^sep=.$/im, '').replaceAll(/(?<!")=("\d+")/g, '$1'),
+  );
   const tables = separators.map((delimiter) =>
     parseCsv(text, { delimiter, typeInference: false, skipEmptyRows: false }),
   );
@@ -90,13 +98,17 @@ export function sheetsOfText(whole: string): readonly Sheet[] {
     table.find((row) => isHeader(row.map(String)))?.length ?? 0;
   const score = tables.some(headerWidth) ? headerWidth : splitCount;
   const best = tables.reduce((a, b) => (score(a) < score(b) ? b : a));
-  if (text.split('"').length % 2 === 0 && /[\r\n]./.test(String(best.at(-1)?.at(-1)))) {
-    throw new RosterError('openQuote', { row: best.length });
-  }
   const rows = best.map((row) => row.map((value) => shownText(value)));
   return [
     { name: '', rows: splitCount(best) === 0 ? splitAtBlanks(rows) : oneNameARow(rows, text) },
   ];
+}
+
+/** A quotation mark that is never closed would swallow the rows after it. */
+function withoutOpenQuotes(text: string): string {
+  const isOpen = (part: string) => part.split('"').length % 2 === 0;
+  if (!isOpen(text)) return text;
+  return text.replaceAll(/.+/g, (line) => (isOpen(line) ? line.replace(/"(?=[^"]*$)/, '') : line));
 }
 
 /** A table has no name, so its first cells stand for one. */

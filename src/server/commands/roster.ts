@@ -28,10 +28,12 @@ export const roster: Command = {
     };
     try {
       checkRosterSize(statSync(path).size);
-      const { people, skipped } = readRoster(await sheetsOfFile(readFileSync(path)), {
+      const { people, skipped, doubts } = readRoster(await sheetsOfFile(readFileSync(path)), {
         sheet: args.has('sheet') ? index('sheet') : undefined,
         layout: args.has('name-column') ? layout : undefined,
       });
+      if (people.length === 0) throw doubts[0]?.error;
+      for (const { error } of doubts) process.stderr.write(`Left out. ${error.message}\n`);
       for (const row of skipped) process.stderr.write(`Not read as a person: ${row}\n`);
       print(JSON.stringify(people, null, 2));
       return 0;

@@ -384,6 +384,10 @@ export const teachEn = {
   forCanvas: 'CSV for Canvas',
   forMoodle: 'CSV for Moodle',
   moodleLeftOut: 'Moodle needs student numbers. Learners left out: {count}.',
+  nameColumn: 'Name, or given name',
+  familyColumn: 'Family name, if it has its own column',
+  takeRow: 'Import this row',
+  missingFromRoster: 'In the class, but not on this roster: {count}. They stay.',
 } as const;
 
 export type TeachTexts = Readonly<Record<keyof typeof teachEn, string>>;

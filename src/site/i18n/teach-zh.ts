@@ -203,7 +203,6 @@ export const teachZh: TeachTexts = {
   noNumber: '第 {row} 行的 {value} 没有学号。',
   sameNumber: '第 {row} 行的学号 {value} 重复了。',
   roundedNumber: '第 {row} 行的学号被表格软件改成了 {value}。请把这一列设为文本格式后重新录入。',
-  openQuote: '第 {row} 行的引号没有闭合。',
   tooLong: '第 {row} 行过长。姓名最多 100 个字符，学号最多 40 个。',
   classesTab: '所有班级',
   classesUse: '只有服务器管理员能看到这个列表。其他老师请使用各班的链接，见“编辑”。',
@@ -378,4 +377,8 @@ export const teachZh: TeachTexts = {
   forCanvas: 'Canvas 用的 CSV',
   forMoodle: 'Moodle 用的 CSV',
   moodleLeftOut: 'Moodle 需要学号，有 {count} 位学员因此没有导出。',
+  nameColumn: '姓名（或名）',
+  familyColumn: '姓（如果单独成列）',
+  takeRow: '导入这一行',
+  missingFromRoster: '在班级里但不在这份名单上：{count} 人。他们会保留。',
 };

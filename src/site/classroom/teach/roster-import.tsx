@@ -1,23 +1,14 @@
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { InstructorMessage, Person } from '../../../classroom/messages/client-messages.ts';
-import { nameKey } from '../../../classroom/people/display-name.ts';
-import type { Layout, Row } from '../../../classroom/roster/layout.ts';
-import {
-  type Roster,
-  type RosterChoice,
-  readRoster,
-} from '../../../classroom/roster/read-roster.ts';
+import type { Row } from '../../../classroom/roster/headers.ts';
+import type { Layout } from '../../../classroom/roster/layout.ts';
+import { type RosterChoice, readRoster } from '../../../classroom/roster/read-roster.ts';
 import { RosterError } from '../../../classroom/roster/roster-error.ts';
 import type { Sheet } from '../../../classroom/roster/sheets.ts';
 import { fill } from '../../../ui/translate.ts';
-import { RequestForm } from './requests.tsx';
+import { Enrolment } from './roster-enrolment.tsx';
 import type { ViewProps } from './teaching.ts';
-import { TextTable } from './text-table.tsx';
 import { texts } from './texts.ts';
-
-/** Keeps a message below the server's limit of 64 KiB. */
-const peoplePerRequest = 100;
 
 function problemOf(error: unknown): string {
   return error instanceof RosterError
@@ -114,44 +105,6 @@ function Preview({ view, sheets }: ViewProps & { readonly sheets: readonly Sheet
   );
 }
 
-function Enrolment({
-  view,
-  roster: { people, skipped },
-}: ViewProps & { readonly roster: Roster }): VNode {
-  const noteOn = ({ id, name }: Person) => {
-    if (id === '') return '';
-    if (view.room.removed.some(({ number }) => number === id)) return texts.removed;
-    const known = view.learners.find(({ number }) => number === id);
-    if (known === undefined) return '';
-    return known.name === name ? texts.known : fill(texts.knownAs, { name: known.name });
-  };
-  return (
-    <RequestForm
-      label={fill(texts.addPeople, { count: people.length })}
-      read={() => requestsFor(people)}
-    >
-      <TextTable
-        rows={[
-          [texts.number, texts.name, texts.state],
-          ...people.map((each) => [each.id, each.name, noteOn(each)]),
-        ]}
-      />
-      {0 < skipped.length && <small>{fill(texts.skipped, { rows: skipped.join(' / ') })}</small>}
-      <small>{texts.importLocks}</small>
-    </RequestForm>
-  );
-}
-
-/** Namesakes without numbers stay in one request. In a later one, the server would take them for a repeat. */
-function requestsFor(people: readonly Person[]): readonly InstructorMessage[] {
-  const keys = people.map(({ id, name }) => id || nameKey(name));
-  const batches = keys.map((key) => Math.floor(keys.indexOf(key) / peoplePerRequest));
-  return [...new Set(batches)].map((batch) => ({
-    type: 'enrol',
-    people: people.filter((_, at) => batches[at] === batch),
-  }));
-}
-
 interface LayoutProps {
   readonly rows: readonly Row[];
   readonly layout: Layout | undefined;
@@ -163,6 +116,7 @@ function LayoutChoice({
   layout = { firstRow: 0, names: [], id: -1 },
   onChoice,
 }: LayoutProps): VNode {
+  const [given = -1, family = -1] = layout.names;
   const top = rows.slice(0, 20);
   const length = Math.max(0, ...top.map((row) => row.length));
   const sample = (cells: Row) => cells.filter(Boolean).slice(0, 3).join(', ');
@@ -170,10 +124,16 @@ function LayoutChoice({
   return (
     <div class="class-stack">
       <Choice
-        label={texts.name}
+        label={texts.nameColumn}
         options={columns}
-        value={layout.names[0]}
-        onChoice={(at) => onChoice({ ...layout, names: [at] })}
+        value={given}
+        onChoice={(at) => onChoice({ ...layout, names: [at, family] })}
+      />
+      <Choice
+        label={texts.familyColumn}
+        options={columns}
+        value={family}
+        onChoice={(at) => onChoice({ ...layout, names: [given, at] })}
       />
       <Choice
         label={texts.number}
