@@ -248,8 +248,8 @@ function GradeCells({
         {recheck && <mark>{recheck === 'waiting' ? texts.waitingMark : texts.uncheckedMark}</mark>}
       </td>
       <td data-trouble={isOverdue(assignment, grade, nowMs)}>
-        {handInText(assignment, grade, { labels: texts, nowMs, timeOf: timeText })}{' '}
-        {1 < alike && <small>{fill(texts.identical, { count: alike - 1 })}</small>}
+        {handInText(assignment, grade, { labels: texts, nowMs, timeOf: timeText })}
+        {1 < alike && <small> {fill(texts.identical, { count: alike - 1 })}</small>}
       </td>
       <td data-trouble="true">
         {daysLate || ''} {extendedToMs && <small>{texts.extension}</small>}
