@@ -1,14 +1,7 @@
-import type { Grade } from '../grades/grade.ts';
+import type { Delivery, Grade } from '../grades/grade.ts';
 import { hashOf } from '../people/secrets.ts';
 import type { Activity, Assignment, Submission } from '../work/work-schemas.ts';
 import type { Score } from './platform-schemas.ts';
-
-/** Whether the learning platform has a grade. */
-export interface Delivery {
-  /** `held`: the marks are hidden. `not-launched`: the platform has not said where this learner's grade goes. */
-  readonly delivery: 'sent' | 'waiting' | 'failed' | 'held' | 'not-launched';
-  readonly deliveryFailure?: string;
-}
 
 /** Returns the platform's activities through which the learner has launched the assignment, oldest first. */
 export function activitiesOf(submission: Submission): readonly Activity[] {

@@ -1,6 +1,7 @@
 import type { Disposable } from '../../base/disposable.ts';
 import { toHex } from '../../base/hex.ts';
-import { forLearner, type Grade, gradesOf } from '../grades/grade.ts';
+import type { Grade } from '../grades/grade.ts';
+import { forLearner, gradesOf } from '../grades/grade-rules.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import type {
   BoardView,

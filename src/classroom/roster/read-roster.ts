@@ -25,7 +25,8 @@ export interface Doubt {
 
 const peopleMax = 1_000;
 /** No name begins or ends like this. */
-const label = /^(合计|总计|共 ?\d|人数|备注|制表|打印|points possible\b)|签[名字]|[:：]|^[\p{P}\p{S}]+$/iu;
+const label =
+  /^(合计|总计|共 ?\d|人数|备注|制表|打印|points possible\b)|签[名字]|[:：]|^[\p{P}\p{S}]+$/iu;
 /** Sum is a family name too, so these count only as a whole name or number. */
 const labelWord =
   /^(total|sum|summe|date|points|average|class average|signature|日期|平均分?)( \d+)?$/i;

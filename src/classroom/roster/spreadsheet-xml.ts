@@ -1,6 +1,6 @@
 import { visibleText } from '../people/display-name.ts';
+import type { Row } from './headers.ts';
 import { RosterError } from './roster-error.ts';
-import type { Sheet } from './sheets.ts';
 
 const columnsMax = 256;
 const entities: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ export function isSpreadsheetXml(text: string): boolean {
 }
 
 /** Throws RosterError if the file is cut off, because it then lacks people. */
-export function sheetsOfXml(xml: string): readonly Sheet[] {
+export function sheetsOfXml(xml: string): readonly { name: string; rows: readonly Row[] }[] {
   if (!/<\/(\w+:)?Workbook>\s*$/.test(xml.slice(-200))) throw new RosterError('webPage');
   return elements(xml, 'Worksheet').map((sheet) => ({
     name: decoded(attribute(sheet, 'Name') ?? ''),
@@ -27,7 +27,7 @@ export function sheetsOfXml(xml: string): readonly Sheet[] {
   }));
 }
 
-function cellsOf(row: string): readonly string[] {
+function cellsOf(row: string): Row {
   const cells: string[] = [];
   const skipTo = (column: number) => {
     while (cells.length < Math.min(column, columnsMax)) cells.push('');

@@ -1,5 +1,5 @@
 import { checksumOf } from '../../course/checksum.ts';
-import { currentPlace, mayWithdraw } from '../grades/grade.ts';
+import { currentPlace, mayWithdraw } from '../grades/grade-rules.ts';
 import { deadlinesOf } from '../grades/grade-words.ts';
 import type { InstructorMessage, LearnerRequest } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
