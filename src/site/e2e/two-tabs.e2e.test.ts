@@ -63,9 +63,9 @@ class Desk {
     await page.keyboard.press('Control+a');
     await page.keyboard.insertText(text);
     await page.keyboard.press('Control+s');
-    await page.waitForFunction(
-      `!Object.entries(localStorage).some(([key, text]) => key.startsWith('draft:') && text === '${text}')`,
-    );
+    const drafts =
+      "Object.entries(localStorage).filter(([key]) => key.startsWith('draft:')).flat()";
+    await expect.poll(() => page.evaluate(drafts)).not.toContain(text);
     files[path] = text;
   }
 }
@@ -148,7 +148,9 @@ test.for([
       if (desk.below(2) === 0) tabs.reverse();
       await desk.save(tabs[0]);
       await mishap(desk, ...tabs);
-      for (const tab of tabs) expect(await filesOn(tab.page), `after ${name}`).toEqual(tab.files);
+      // When it starts, a lab also gets the lesson's files that it lacks.
+      for (const tab of tabs)
+        expect(await filesOn(tab.page), `after ${name}`).toMatchObject(tab.files);
     }
 
     const [last, other] = tabs;
@@ -167,7 +169,8 @@ test.for([
     await last.page.getByText('1 of 1 points').waitFor();
     const learner = instructor.received.findLast((each) => each.type === 'learner')!.learner.id;
     const handedIn = await instructor.ask({ type: 'read-hand-in', learner, assignment: 'a1' });
-    expect(handedIn).toEqual({ [lesson]: { worker1: last.files } });
+    expect(handedIn).toEqual({ [lesson]: { worker1: await filesOn(last.page) } });
+    expect(await filesOn(last.page)).toMatchObject(last.files);
     await last.page.reload();
     await last.page
       .locator('lesson-step[data-step="broker"][data-passed]')

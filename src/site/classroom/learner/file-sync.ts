@@ -105,7 +105,10 @@ async function syncLesson(lesson: string): Promise<boolean> {
   )
     return true;
   await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  const before = seenOf(lesson).version;
   const read = await connection.request({ type: 'read-files', lesson });
+  // Another tab has synchronised meanwhile, so the response may be older than this browser's files.
+  if (seenOf(lesson).version !== before) return false;
   if (read.outcome !== 'stored' || !isSignedIn()) return false;
   const { version, files } = read.result as SavedLesson;
   const theirs = listOf(files);
