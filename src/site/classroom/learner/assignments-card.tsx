@@ -121,11 +121,13 @@ function Terms({
     closesAtMs !== null && fill(texts.closes, { time: timeText(closesAtMs) }),
   ];
   return (
-    <p>
+    <p class="class-terms">
       <strong>
         {fill(isHidden ? texts.marksHidden : texts.pointsOf, { points: grade?.points ?? 0, max })}
       </strong>{' '}
-      <small>{terms.filter(Boolean).join(' · ')}</small>
+      {terms.filter(Boolean).map((term) => (
+        <small key={term}>{term}</small>
+      ))}
     </p>
   );
 }
