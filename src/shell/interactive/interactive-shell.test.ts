@@ -32,7 +32,9 @@ test('a line runs and the prompt comes back', async () => {
 });
 
 test.each([
-  ['echo 你好｜cat', '"｜" is Chinese punctuation (中文标点). Type | instead.'],
+  ['echo 你好｜cat', '"｜" is Chinese punctuation. Type | instead.'],
+  ['echo ——bootstrap-server a', '"——" is Chinese punctuation. Type -- instead.'],
+  ['ls –l', 'Type - instead.'],
   ['echo worker1：9092', 'Type : instead.'],
   ['echo a　b', 'Type a space instead.'],
   ['echo “a b”', 'Type " instead.'],
@@ -40,9 +42,22 @@ test.each([
   expect(await (await startShell()).run(line)).toContain(hint);
 });
 
-test.each(['echo 你好，世界！', 'echo "a：b" \'c｜d\' # e，f'])('%s is text', async (line) => {
-  expect(await (await startShell()).run(line)).not.toContain('punctuation');
+test.each([
+  ['echo ——topic', '"——" 是中文标点。请切换到英文输入法，改为 --'],
+  ['yum install java', 'bash: yum: command not found\n这里不能安装软件。'],
+  ['bin/kafka-run-class.sh', 'No such file or directory\n每个工具类都有对应的脚本'],
+])('with LANGUAGE=zh, the hint for %s is Chinese', async (line, hint) => {
+  const { run } = await startShell();
+  await run('LANGUAGE=zh');
+  expect(await run(line)).toContain(hint);
 });
+
+test.each(['echo 你好，世界！', 'echo 好——Kafka', 'echo "a：b" \'c｜d\' # e，f'])(
+  '%s is text',
+  async (line) => {
+    expect(await (await startShell()).run(line)).not.toContain('punctuation');
+  },
+);
 
 test('Ctrl-D ends the shell with the last status', async () => {
   const { host, run, terminal, exit } = await startShell();

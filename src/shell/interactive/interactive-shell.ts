@@ -5,6 +5,7 @@ import { reportJobs } from '../builtins/job-control.ts';
 import { needsMoreInput } from '../language/parser.ts';
 import { ShellExit, statusOfControlFlow } from '../runtime/control-flow.ts';
 import type { Environment } from '../runtime/environment.ts';
+import { languageOf } from '../runtime/language-of.ts';
 import { Task } from '../runtime/task.ts';
 import type { ShellArguments } from '../shell-arguments.ts';
 import type { Terminal } from '../shell-host.ts';
@@ -96,7 +97,7 @@ class InteractiveShell {
   async #runCommand(source: string): Promise<void> {
     await this.#terminal.output.write(this.#marks.command(source));
     await this.runLine(source);
-    const hint = widePunctuationHint(source);
+    const hint = widePunctuationHint(source, languageOf(this.#env));
     if (hint !== undefined) await this.#env.writeError(`bash: ${hint}\n`);
     const { lastStatus, cwd, variables } = this.#env;
     const changes = changesBetween(this.#exportedAtStart, variables.exported());

@@ -108,7 +108,9 @@ class WordReader {
   #double(): void {
     const cursor = this.#cursor;
     cursor.take();
-    this.#literal('', true);
+    // Empty quotes make a field. `"$@"` without arguments makes none.
+    cursor.match(/(?:\\\n)+/y);
+    if (cursor.peek() === '"') this.#literal('', true);
     cursor.nested(() => this.read({ stops: '"', isQuoted: true }));
     cursor.close('"');
   }

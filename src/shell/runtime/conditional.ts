@@ -1,8 +1,9 @@
 import { resolvePath } from '../../base/paths.ts';
-import { compilePattern, escapeRegex, unescapePattern } from '../language/pattern.ts';
+import { translateRegex } from '../commands/support/posix-regex.ts';
+import { compilePattern } from '../language/pattern.ts';
 import type { Conditional } from '../language/syntax.ts';
 import type { Environment, ShellOptions } from './environment.ts';
-import { expandPattern, expandText } from './expander.ts';
+import { expandPattern, expandRegex, expandText } from './expander.ts';
 import { evaluate } from './parameters.ts';
 
 /** `[` got a word that is no number. The message is bash's after `[: `. */
@@ -10,7 +11,7 @@ export class TestError extends Error {
   override readonly name = 'TestError';
 }
 
-/** Evaluates `[[ … ]]`, or `[ … ]` with `isTest`. Throws ArithmeticError or TestError. */
+/** Evaluates `[[ … ]]`, or `[ … ]` with `isTest`. Throws ArithmeticError, TestError, or SyntaxError for a regular expression. */
 export async function evaluateConditional(
   env: Environment,
   condition: Conditional,
@@ -24,7 +25,7 @@ export async function evaluateConditional(
   if (condition.kind === 'unary')
     return testUnary(env, operator, await expandText(env, condition.operand));
   const left = await expandText(env, condition.left);
-  if (operator === '=~') return matchRegex(env, left, await expandPattern(env, condition.right));
+  if (operator === '=~') return matchRegex(env, left, await expandRegex(env, condition.right));
   if (/^(=|==|!=)$/.test(operator)) {
     const pattern = compilePattern(await expandPattern(env, condition.right));
     return pattern.test(left) === (operator !== '!=');
@@ -83,14 +84,7 @@ async function compareFiles(env: Environment, operator: string, names: readonly 
 
 /** Quoted parts of the pattern are literal. The groups become BASH_REMATCH. */
 function matchRegex(env: Environment, text: string, pattern: string): boolean {
-  const source = pattern.replace(/\\([*?[\]\\])/g, (_, letter: string) => escapeRegex(letter));
-  let matcher: RegExp;
-  try {
-    matcher = new RegExp(source, 's');
-  } catch {
-    matcher = new RegExp(escapeRegex(unescapePattern(pattern)));
-  }
-  const match = matcher.exec(text);
+  const match = new RegExp(translateRegex(pattern, 'extended'), 's').exec(text);
   const groups = (match ?? []).map((group, index) => [index, group ?? ''] as const);
   env.variables.setElements('BASH_REMATCH', new Map(groups));
   return match !== null;

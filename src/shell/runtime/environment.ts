@@ -74,6 +74,8 @@ export class Environment {
   name = 'bash';
   positional: readonly string[] = [];
   lastStatus = 0;
+  /** The status of the current command's last `$( )`, else 0. A command without a name returns it. */
+  substitutionStatus = 0;
   lastBackgroundPid: number | undefined;
   pipeStatus: readonly number[] = [0];
   /** Stands before messages: `bash`, or the name of the script. */

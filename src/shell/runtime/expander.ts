@@ -1,5 +1,5 @@
 import { expandBraces } from '../language/brace-expansion.ts';
-import { hasPattern } from '../language/pattern.ts';
+import { escapeRegex, hasPattern } from '../language/pattern.ts';
 import type { Parameter, Word, WordPart } from '../language/syntax.ts';
 import type { Environment } from './environment.ts';
 import { type Field, FieldBuilder } from './fields.ts';
@@ -33,12 +33,20 @@ export async function expandPattern(env: Environment, word: Word): Promise<strin
   return (await expandWhole(env, word)).pattern;
 }
 
+/** As `expandPattern`, for the right side of `=~`. */
+export async function expandRegex(env: Environment, word: Word): Promise<string> {
+  return (await expandWhole(env, word, new FieldBuilder('', escapeRegex))).pattern;
+}
+
 export async function expandArithmetic(env: Environment, expression: Word): Promise<bigint> {
   return evaluate(env, await expandText(env, expression));
 }
 
-async function expandWhole(env: Environment, word: Word): Promise<Field> {
-  const builder = new FieldBuilder('');
+async function expandWhole(
+  env: Environment,
+  word: Word,
+  builder = new FieldBuilder(''),
+): Promise<Field> {
   await appendParts(env, word.parts, { builder, isSplit: false, isOutermost: true });
   return builder.finish()[0] ?? { text: '', pattern: '' };
 }
@@ -92,8 +100,10 @@ async function appendParameter(
 ): Promise<void> {
   const value = await expandParameter(env, parameter, expander);
   if (value.kind === 'text') return appendText(target, value.text, isQuoted);
-  if (value.kind === 'word')
+  if (value.kind === 'word') {
+    target.builder.append('', isQuoted);
     return appendParts(env, value.word.parts, { ...target, isOutermost: !isQuoted });
+  }
   const { items, isJoined } = value;
   if (!target.isSplit || (isQuoted && isJoined)) {
     const separator = isJoined ? (env.variables.get('IFS') ?? ' ').charAt(0) : ' ';

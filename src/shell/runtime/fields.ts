@@ -11,13 +11,15 @@ export interface Field {
 export class FieldBuilder {
   /** Several blanks, or one other separator with the blanks around it. */
   readonly #separator: RegExp;
+  readonly #protect: (text: string) => string;
   readonly #fields: Field[] = [];
   #text = '';
   #pattern = '';
   #isOpen = false;
 
-  /** `separators` is IFS. */
-  constructor(separators: string) {
+  /** `separators` is IFS. `protect` escapes quoted text for the field's pattern. */
+  constructor(separators: string, protect: (text: string) => string = escapePattern) {
+    this.#protect = protect;
     const quote = (letters: string) => letters.replace(/[\\\]^-]/g, '\\$&');
     const blank = quote(separators.replace(/[^ \t\n]/g, ''));
     const other = quote(separators.replace(/[ \t\n]/g, ''));
@@ -30,7 +32,7 @@ export class FieldBuilder {
     if (text === '') return;
     this.#isOpen = true;
     this.#text += text;
-    this.#pattern += isQuoted ? escapePattern(text) : text;
+    this.#pattern += isQuoted ? this.#protect(text) : text;
   }
 
   /** Appends the result of an unquoted expansion, which is split at IFS and may be a pattern. */

@@ -1,31 +1,89 @@
-/** What to use instead of tools that the lab does not have. */
-const replacements: Readonly<Record<string, string>> = {
-  jq: 'Use grep and sed, or a small program: node -p "JSON.parse(text).field".',
-  kcat: 'Use kafka-console-consumer.sh and kafka-console-producer.sh.',
-  'kafka-run-class.sh': 'Each class has a script of its own: type kafka- and press Tab twice.',
-  java: 'Kafka runs here without a JVM. Its scripts are there: type kafka- and press Tab twice.',
-  docker: 'The machines of the lab are there already: ssh worker1.',
-  systemctl: 'Use kafka-server-start.sh -daemon and kafka-server-stop.sh.',
-  ss: 'Use nc -zv worker1 9092 to see whether a port answers, and jps for the programs that run.',
-  apt: 'Nothing can be installed here. Type a command to see whether the lab has it.',
-};
+import type { HintLanguage } from './language-of.ts';
 
-const aliases: Readonly<Record<string, string>> = {
-  kafkacat: 'kcat',
-  'apt-get': 'apt',
-  yum: 'apt',
-  lsof: 'ss',
-  netstat: 'ss',
-  service: 'systemctl',
-};
+/** What to use instead of tools that the lab does not have. */
+const hints: readonly (Readonly<Record<HintLanguage, string>> & { readonly tools: RegExp })[] = [
+  {
+    tools: /^jq$/,
+    en: 'Use grep and sed, or a small program: node -p "JSON.parse(text).field".',
+    zh: '请改用 grep 和 sed，或者写个小程序：node -p "JSON.parse(text).field"。',
+  },
+  {
+    tools: /^(kcat|kafkacat)$/,
+    en: 'Use kafka-console-consumer.sh and kafka-console-producer.sh.',
+    zh: '请改用 kafka-console-consumer.sh 和 kafka-console-producer.sh。',
+  },
+  {
+    tools: /^kafka-run-class(\.sh)?$/,
+    en: 'Each class has a script of its own: type kafka- and press Tab twice.',
+    zh: '每个工具类都有对应的脚本：输入 kafka- 后按两次 Tab 查看。',
+  },
+  {
+    tools: /^java$/,
+    en: 'Kafka runs here without a JVM. Its scripts are there: type kafka- and press Tab twice.',
+    zh: '这里的 Kafka 不依赖 JVM，脚本照常可用：输入 kafka- 后按两次 Tab 查看。',
+  },
+  {
+    tools: /^(javac|mvnw?|gradlew?)$/,
+    en: 'The lab has no JVM. Write the program in TypeScript or JavaScript, and run it with node.',
+    zh: '实验环境没有 JVM。请用 TypeScript 或 JavaScript 编写程序，再用 node 运行。',
+  },
+  {
+    tools: /^docker(-compose)?$/,
+    en: 'The machines of the lab are there already: ssh worker1.',
+    zh: '实验用的机器已经就绪，不需要容器：ssh worker1。',
+  },
+  {
+    tools: /^(systemctl|service|journalctl)$/,
+    en: 'Use kafka-server-start.sh -daemon and kafka-server-stop.sh. In a drill, use svc.',
+    zh: '请改用 kafka-server-start.sh -daemon 和 kafka-server-stop.sh。故障演练中请用 svc。',
+  },
+  {
+    tools: /^(ss|lsof|netstat|telnet)$/,
+    en: 'Use nc -zv worker1 9092 to see whether a port answers, and jps for the programs that run.',
+    zh: '请用 nc -zv worker1 9092 检查端口是否可连，用 jps 查看正在运行的程序。',
+  },
+  {
+    tools: /^(apt|apt-get|yum|dnf|brew)$/,
+    en: 'Nothing can be installed here. Type a command to see whether the lab has it.',
+    zh: '这里不能安装软件。直接输入命令，就知道实验环境有没有它。',
+  },
+  {
+    tools: /^(rsync|xsync)$/,
+    en: 'Use scp -r DIRECTORY worker2:PATH.',
+    zh: '请改用 scp -r 目录 worker2:路径。',
+  },
+  {
+    tools: /^ssh-(keygen|copy-id)$/,
+    en: 'ssh needs no key or password between the machines of the lab.',
+    zh: '实验机器之间的 ssh 不需要密钥或密码。',
+  },
+  {
+    tools: /^(ifconfig|ip)$/,
+    en: 'The machines reach each other by name. cat /etc/hosts lists them.',
+    zh: '机器之间用主机名互相访问，cat /etc/hosts 可以查看。',
+  },
+  {
+    tools: /^zk(Server|Cli)\.sh$/,
+    en: "Use Kafka's scripts: zookeeper-server-start.sh, zookeeper-server-stop.sh and zookeeper-shell.sh.",
+    zh: '请改用 Kafka 自带的 zookeeper-server-start.sh、zookeeper-server-stop.sh 和 zookeeper-shell.sh。',
+  },
+  {
+    tools: /^connect-(standalone|distributed|mirror-maker)(\.sh)?$/,
+    en: 'The lab has no Kafka Connect. To load a file into a topic, use kafka-console-producer.sh < FILE.',
+    zh: '实验环境没有 Kafka Connect。要把文件写入主题，请用 kafka-console-producer.sh < 文件。',
+  },
+  { tools: /^ll$/, en: 'Use ls -l.', zh: '请改用 ls -l。' },
+];
 
 /** Returns a line of advice for a command that was not found, or ''. */
 export async function hintFor(
   name: string,
+  language: HintLanguage,
   isThere: (name: string) => Promise<boolean>,
 ): Promise<string> {
-  const advice = replacements[aliases[name] ?? name];
-  if (advice !== undefined) return `${advice}\n`;
+  const hint = hints.find(({ tools }) => tools.test(name.slice(name.lastIndexOf('/') + 1)));
+  if (hint !== undefined) return `${hint[language]}\n`;
   const isTool = /^(kafka|ke|zookeeper)-?[\w-]*$/.test(name) && (await isThere(`${name}.sh`));
-  return isTool ? `Did you mean ${name}.sh?\n` : '';
+  if (!isTool) return '';
+  return language === 'zh' ? `你要找的是 ${name}.sh 吗？\n` : `Did you mean ${name}.sh?\n`;
 }

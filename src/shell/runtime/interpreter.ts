@@ -100,7 +100,14 @@ const runners: { readonly [K in CommandKind]: Runner<K> } = {
   },
   arithmetic: async (env, { expression }) =>
     Number((await expandArithmetic(env, expression)) === 0n),
-  conditional: async (env, { expression }) => Number(!(await evaluateConditional(env, expression))),
+  conditional: async (env, { expression }) => {
+    try {
+      return Number(!(await evaluateConditional(env, expression)));
+    } catch (error) {
+      if (error instanceof SyntaxError) return 2;
+      throw error;
+    }
+  },
   'and-or': async (env, { operator, left, right }) => {
     const status = await testCondition(env, left);
     return (status === 0) === (operator === '&&') ? execute(env, right) : status;

@@ -100,7 +100,8 @@ function readValue(env: Environment, name: string, index: string | undefined): R
 }
 
 function isUnset(value: RawValue, emptyCounts: boolean): boolean {
-  const text = value.kind === 'list' ? value.items[0] && value.items.join('') : value.text;
+  if (value.kind === 'list' && value.items.length === 0) return true;
+  const text = value.kind === 'list' ? value.items.join(' ') : value.text;
   return text === undefined || (emptyCounts && text === '');
 }
 
@@ -113,7 +114,7 @@ async function withDefault(
   const { symbol, operand } = operator;
   const isAlternative = symbol.endsWith('+');
   if (isUnset(value, symbol.startsWith(':')) === isAlternative)
-    return isAlternative ? { kind: 'text', text: '' } : textOf(value);
+    return isAlternative && value.kind === 'text' ? { kind: 'text', text: '' } : textOf(value);
   if (/[-+]$/.test(symbol)) return { kind: 'word', word: operand };
   const text = await expander.toText(env, operand);
   if (symbol.endsWith('=')) {

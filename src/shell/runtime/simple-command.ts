@@ -5,6 +5,7 @@ import { statusOfReturn } from './control-flow.ts';
 import type { Environment } from './environment.ts';
 import { expandText, expandWords } from './expander.ts';
 import { waitInForeground } from './foreground-wait.ts';
+import { languageOf } from './language-of.ts';
 import { runCommand, runProgram, runScript } from './process.ts';
 import { quoteForTrace } from './quoting.ts';
 import { applyRedirections } from './redirection.ts';
@@ -15,20 +16,19 @@ const callDepthMax = 1000;
 /** Runs one simple command with its assignments and redirections. */
 export async function runSimpleCommand(env: Environment, command: CommandOf<'simple'>) {
   env.line = command.line;
+  env.substitutionStatus = 0;
   const argv = await expandArguments(env, command.words);
   const outer = env.files;
   const files = outer.fork();
   try {
-    // Without a command, the status is that of the last command substitution, else 0.
-    if (argv.length === 0) env.lastStatus = 0;
-    else env.files = files;
+    if (0 < argv.length) env.files = files;
     if (!(await applyRedirections(env, command.redirections, files))) return 1;
     if (0 < argv.length) return await runWithAssignments(env, command.assignments, argv);
     for (const assignment of command.assignments) {
       await assign(env, assignment);
       await trace(env, [`${assignment.name}=${env.variables.get(assignment.name) ?? ''}`]);
     }
-    return env.lastStatus;
+    return env.substitutionStatus;
   } finally {
     // `exec > file` keeps the command's files for the environment.
     env.files = env.keepsFiles ? files : outer;
@@ -147,7 +147,7 @@ async function runExecutable(env: Environment, argv: readonly string[]): Promise
     // The hints are loaded on demand. The error is clear without them, too.
     const hints = await import('./hints.ts').catch(() => undefined);
     const isThere = async (other: string) => (await find(env, other)) !== undefined;
-    await env.writeError((await hints?.hintFor(name, isThere)) ?? '');
+    await env.writeError((await hints?.hintFor(name, languageOf(env), isThere)) ?? '');
     return 127;
   }
   // Without a network, or after an update of the site, the code of the command is missing.

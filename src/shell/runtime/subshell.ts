@@ -67,6 +67,7 @@ export function openPipe(): { readonly input: OpenFile; readonly output: OpenFil
 export async function substituteCommand(env: Environment, body: Command): Promise<string> {
   const output = new OutputCollector();
   env.lastStatus = await runSubshell(env, body, [[1, new OpenFile({ sink: output })]]);
+  env.substitutionStatus = env.lastStatus;
   await env.checkpoint();
   if (output.isCut) await env.complain('command substitution: output is too long: it was cut');
   return output.text.replace(/\n+$/, '').replaceAll('\0', '');
