@@ -12,10 +12,13 @@ import { chosenRuntime, type Runtime } from './runtime-choice.ts';
  * Starts the requested provider. If a WebContainer is not available, starts in-tab machines instead
  * and adds the reason to the sandbox's notices. A confined page gets confined machines, whatever it requests.
  */
-export async function bootSandbox(wish: Runtime, options: BootOptions): Promise<Sandbox> {
+export async function bootSandbox(wish: Runtime, wanted: BootOptions): Promise<Sandbox> {
+  // The shell gives its hints in this language.
+  const env = { LANGUAGE: document.documentElement.lang.replace('-', '_') };
+  const options = { ...wanted, env: { ...env, ...wanted.env } };
   if (isConfined()) {
-    const { keepAs: _slot, gateway: _class, env: _user, ...rest } = options;
-    return (await loadProvider('in-tab')).boot({ ...rest, isConfined: true });
+    const { keepAs: _slot, gateway: _class, ...rest } = options;
+    return (await loadProvider('in-tab')).boot({ ...rest, env, isConfined: true });
   }
   const kind = chosenRuntime(wish);
   if (kind === 'in-tab') return (await loadProvider('in-tab')).boot(options);
