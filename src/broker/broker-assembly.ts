@@ -82,6 +82,7 @@ async function openReplicas(
     nodeId,
     brokerEpoch,
     directoryIds,
+    hasUnreadableDir: config.logDirs.some((logDir) => !directoryIds.has(logDir)),
   });
   let replicas: ReplicaManager | undefined;
   const logs = await openLogs(assembly, (logDir) => {
@@ -104,12 +105,12 @@ async function openReplicas(
 
 /** Opens the logs. Calls `onFailure` when a log directory fails and the node can continue without it. */
 function openLogs(
-  { ports, config, controller, onLogDirFailure }: BrokerAssembly,
+  { ports, config, controller, directoryIds, onLogDirFailure }: BrokerAssembly,
   onFailure: (logDir: string) => void,
 ): Promise<LogManager> {
   return LogManager.open({
     ...ports,
-    logDirs: config.logDirs,
+    logDirs: config.logDirs.filter((logDir) => directoryIds.has(logDir)),
     configFor: logConfigSource(controller, config),
     onLogDirFailure: (logDir, isLast) => {
       if (isLast || logDir === config.metadataLogDir) onLogDirFailure(logDir);

@@ -1,5 +1,7 @@
+import { FileError } from '../base/file-system.ts';
 import { DiskReserve } from '../storage/disk-reserve.ts';
 import { LogDirLock } from '../storage/log-dir-lock.ts';
+import { readMetaProperties } from '../storage/meta-properties.ts';
 import type { KafkaConfig } from './config/kafka-config.ts';
 import { type CheckedLogDirs, checkLogDirs } from './config/log-dirs-check.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
@@ -30,7 +32,9 @@ export async function claimLogDirs(
   signal: AbortSignal,
 ): Promise<NodeIdentity & LockedLogDirs> {
   if (!config.usesZooKeeper) {
-    const directories = [...new Set([...config.logDirs, config.metadataLogDir])];
+    const directories = [
+      ...new Set([...(await readableLogDirs(ports, config)), config.metadataLogDir]),
+    ];
     const checked = await checkLogDirs(ports.files, directories, config.nodeId);
     return { ...checked, config, ...(await lockLogDirs(ports, directories)) };
   }
@@ -42,6 +46,24 @@ export async function claimLogDirs(
     await locked.unlock();
     throw error;
   }
+}
+
+/** Leaves out the directories of failed disks. Rejects with FileError if no other directory is left. */
+async function readableLogDirs(
+  { files, logger }: BrokerPorts,
+  { logDirs }: KafkaConfig,
+): Promise<readonly string[]> {
+  const readable = new Set(logDirs);
+  for (const logDir of logDirs) {
+    try {
+      await readMetaProperties(files, logDir);
+    } catch (error) {
+      readable.delete(logDir);
+      if (!(error instanceof FileError) || readable.size === 0) throw error;
+      logger.log('ERROR', source, `Error while reading meta.properties file in ${logDir}`, error);
+    }
+  }
+  return [...readable];
 }
 
 /**

@@ -1,5 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { FileError } from '../base/file-system.ts';
+import { Producer } from '../client/producer/producer.ts';
+import { startTestCluster } from '../testing/cluster.ts';
 import { startReplicationLab } from '../testing/replication/replication-lab.ts';
 
 const logDirs = { 'log.dirs': '/kafka-logs,/kafka-more' };
@@ -29,6 +31,34 @@ test('the controller learns in which log dir each replica is, and leadership lea
   expect((await it.produce(1, kept, ['z'])).error).toBe('NONE');
   const refused = await it.produce(1, lost, ['w']);
   expect(['KAFKA_STORAGE_ERROR', 'NOT_LEADER_OR_FOLLOWER']).toContain(refused.error);
+});
+
+test('a broker starts without an unreadable log dir, and has its records again after the repair', async () => {
+  const cluster = await startTestCluster({ properties: logDirs });
+  const write = async (topic: string) => {
+    const settings = { 'bootstrap.servers': cluster.bootstrap, 'linger.ms': '0' };
+    const producer = new Producer(cluster.client(), settings);
+    const sent = await cluster.run(producer.sendAndWait({ topic, value: Uint8Array.of(1) }));
+    await cluster.run(producer.close());
+    return sent.offset;
+  };
+  const logs = () => cluster.node(1).services.replicas.logs.logs.map(({ folder }) => folder);
+  for (const topic of ['a', 'b']) await write(topic);
+  expect(logs()).toEqual(['/kafka-logs/a-0', '/kafka-more/b-0']);
+  await cluster.stop();
+  const meta = '/kafka-more/meta.properties';
+  await cluster.files.rename(meta, `${meta}.saved`);
+  await cluster.files.makeDirectory(meta);
+
+  await cluster.start();
+  expect([await write('a'), await write('new')]).toEqual([1, 0]);
+  expect(logs()).toEqual(['/kafka-logs/a-0', '/kafka-logs/new-0']);
+
+  await cluster.stop();
+  await cluster.files.remove(meta);
+  await cluster.files.rename(`${meta}.saved`, meta);
+  await cluster.start();
+  expect(await write('b')).toBe(1);
 });
 
 /** Reserved directory ids (KIP-858): unassigned, lost, and migrating. */

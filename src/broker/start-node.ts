@@ -124,7 +124,7 @@ class KafkaNode implements RunningNode {
     this.clusterId = logDirs.clusterId;
     // Leave out `metadata.log.dir` if it is not in `log.dirs`, because it has no partitions.
     this.#directoryIds = new Map(
-      config.logDirs.map((dir) => [dir, logDirs.directoryIds.get(dir) ?? '']),
+      [...logDirs.directoryIds].filter(([logDir]) => config.logDirs.includes(logDir)),
     );
     this.ended = new Promise((resolve) => {
       this.#end = resolve;

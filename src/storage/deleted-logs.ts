@@ -1,5 +1,8 @@
+import { directoryName } from '../base/paths.ts';
+import type { Random } from '../base/random.ts';
 import type { PartitionLog } from './log/partition-log.ts';
 import type { LogContext } from './log/partition-log-types.ts';
+import { strayFolderName } from './log-folder-names.ts';
 
 const source = 'kafka.log.LogManager';
 
@@ -16,6 +19,14 @@ export class DeletedLogs {
     this.#dueAtMs.set(log, this.#ctx.clock.monotonicMs() + log.config.fileDeleteDelayMs);
     const message = `Log for partition ${log.name} is renamed to ${log.folder} and is scheduled for deletion`;
     this.#ctx.logger.log('INFO', source, message);
+  }
+
+  /** Closes a log and renames its directory to `-stray`. It is never removed. Rejects with FileError. */
+  async setAside(log: PartitionLog, random: Random): Promise<void> {
+    await log.renameFolder(`${directoryName(log.folder)}/${strayFolderName(log.name, random)}`);
+    await log.abandon();
+    const message = `Log for partition ${log.name} is renamed to ${log.folder}, because the metadata does not assign it to this broker. Delete it if you do not need its records.`;
+    this.#ctx.logger.log('WARN', source, message);
   }
 
   /** Removes the logs that are due or urgent. */

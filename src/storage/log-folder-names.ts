@@ -25,8 +25,17 @@ export function logFolderName(topic: string, partition: number): string {
 
 /** Returns `topic-0.<32 hex digits>-delete`. Shortens the topic if the name would exceed 255 characters. */
 export function deletedFolderName(name: string, random: Random): string {
+  return uniqueName(name, deleteSuffix, random);
+}
+
+/** Returns `topic-0.<32 hex digits>-stray`. A broker neither loads nor deletes such a directory. */
+export function strayFolderName(name: string, random: Random): string {
+  return uniqueName(name, '-stray', random);
+}
+
+function uniqueName(name: string, ending: string, random: Random): string {
   const id = [...random.bytes(16)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-  const suffix = `.${id}${deleteSuffix}`;
+  const suffix = `.${id}${ending}`;
   return `${name.slice(0, folderNameMax - suffix.length)}${suffix}`;
 }
 

@@ -156,6 +156,13 @@ export class LogManager {
     if (this.#isFull(this.logDirOf(log))) await this.#removeDeleted();
   }
 
+  /** Closes the log and renames its directory to `-stray`, which only an operator deletes. Rejects with FileError. */
+  async setAside(log: PartitionLog): Promise<void> {
+    this.#logs.delete(log.name);
+    this.#staleDirs.add(this.logDirOf(log));
+    await this.#deleted.setAside(log, this.#options.random);
+  }
+
   /** Gives all logs the current configuration of their topic. */
   updateConfigs(): void {
     const configs = new Map<string, LogConfig>();

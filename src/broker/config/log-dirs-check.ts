@@ -13,7 +13,7 @@ export class LogDirsError extends Error {
 
 export interface CheckedLogDirs {
   readonly clusterId: string;
-  /** Log directory → directory id (KIP-858). */
+  /** Log directory → directory id (KIP-858). An unreadable directory has no entry. */
   readonly directoryIds: ReadonlyMap<string, string>;
 }
 

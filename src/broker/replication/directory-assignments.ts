@@ -3,6 +3,7 @@ import type { Logger } from '../../base/logger.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
 import { type Controller, ControllerError } from '../../controller/controller.ts';
 import type { PartitionRegistration } from '../../controller/metadata-image.ts';
+import { directoryIds } from '../../controller/metadata-version.ts';
 import { errorNameOf } from '../../protocol/error-codes.ts';
 import type { AssignReplicasToDirsRequest } from '../../protocol/schemas/73-assign-replicas-to-dirs.ts';
 import type { Partition } from './partition.ts';
@@ -15,6 +16,8 @@ export interface DirectoryAssignmentsOptions {
   readonly brokerEpoch: () => number;
   /** Log directory → directory id from `meta.properties`. */
   readonly directoryIds: ReadonlyMap<string, string>;
+  /** True if the broker has started without a log directory, whose id it therefore does not know. */
+  readonly hasUnreadableDir?: boolean;
 }
 
 const retryMs = 500;
@@ -49,7 +52,10 @@ export class DirectoryAssignments implements Disposable {
   }
 
   isOffline(directoryId: string | undefined): boolean {
-    return directoryId !== undefined && this.#offline.has(directoryId);
+    if (directoryId === undefined || directoryId === directoryIds.unassigned) return false;
+    const isUnreadable =
+      this.#options.hasUnreadableDir === true && this.logDirOf(directoryId) === undefined;
+    return isUnreadable || this.#offline.has(directoryId);
   }
 
   onFailure(logDir: string): void {

@@ -93,19 +93,18 @@ export class LocalPartitions {
     }
   }
 
-  /** Deletes logs of partitions that were deleted or moved away while this broker was down. */
-  async deleteStrayLogs(image: MetadataImage): Promise<void> {
+  /**
+   * Sets aside the logs that the metadata does not assign to this broker. Their partitions may have been deleted or
+   * moved while it was down, but the metadata may also have been lost or restored from an older backup.
+   */
+  async setAsideStrayLogs(image: MetadataImage): Promise<void> {
     const { localId } = this.#host;
     const isStray = ({ topic, partition, topicId }: PartitionLog) => {
       const known = topicByName(image, topic);
       const replicas = known?.partitions[partition]?.replicas ?? [];
       return !replicas.includes(localId) || (topicId !== undefined && topicId !== known?.topicId);
     };
-    await inParallel(this.#logs.logs.filter(isStray), async (log) => {
-      const message = `Deleting stray log dir ${log.folder}, because the metadata does not assign it to this broker`;
-      this.#logger.log('INFO', source, message);
-      await this.#logs.delete(log);
-    });
+    await inParallel(this.#logs.logs.filter(isStray), (log) => this.#logs.setAside(log));
   }
 
   async #create({

@@ -342,7 +342,7 @@ test('a replica that is moved to other brokers is deleted here', async () => {
   expect(it.replica(1).highWatermark).toBe(1);
 });
 
-test('a topic that was deleted while a broker was away is gone from its disk when it is back', async () => {
+test('a topic that was deleted while a broker was away is set aside when it is back', async () => {
   const it = lab();
   await it.start(1, 2);
   await it.createPartition([1, 2]);
@@ -351,6 +351,8 @@ test('a topic that was deleted while a broker was away is gone from its disk whe
   await it.write({ kind: 'RemoveTopicRecord', version: 0, message: { topicId: it.topicId } });
   await it.start(2);
   expect(await it.files(2).stat(folder)).toBeUndefined();
+  const entries = await it.files(2).list(folder.slice(0, folder.lastIndexOf('/')));
+  expect(entries.filter(({ name }) => name.endsWith('-stray'))).toHaveLength(1);
 });
 
 test('a leader that does not say where its log begins holds up no change of leadership', async () => {

@@ -318,7 +318,7 @@ export class ReplicaManager implements Disposable {
   }
 
   async #applyFirst(image: MetadataImage): Promise<void> {
-    await this.#partitions.deleteStrayLogs(image);
+    await this.#partitions.setAsideStrayLogs(image);
     this.#updateConfigs(image);
     await this.#placer.place(allPartitions(image));
   }

@@ -96,7 +96,7 @@ async function identify(
   };
 }
 
-/** Reads `meta.properties`. Refuses the directory of another cluster, because the broker would delete its partitions. */
+/** Reads `meta.properties`. Refuses the directory of another cluster, because the broker would set aside its partitions. */
 async function readOwnMeta({ files }: BrokerPorts, logDir: string, clusterId: string) {
   const meta = await readMetaProperties(files, logDir);
   if (meta === undefined || meta.clusterId === clusterId) return meta;

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { readTextFile } from '../../base/file-system.ts';
+import { Producer } from '../../client/producer/producer.ts';
 import { WatchedNode } from '../../monitor/cluster/watched-node.ts';
 import { errorCodeOf } from '../../protocol/error-codes.ts';
 import { envelopeRequest, envelopeResponse } from '../../protocol/schemas/58-envelope.ts';
@@ -27,6 +29,7 @@ import {
   readZnode,
   transact,
 } from '../../zookeeper/client/znodes.ts';
+import { utf8 } from '../../zookeeper/wire/jute.ts';
 import { callOf } from '../metadata/channel/controller-calls.ts';
 import { ControllerWriter } from './controller-writer.ts';
 
@@ -119,6 +122,32 @@ test('a broker without an id gets 1001 and keeps it, below its chroot', async ()
   await cluster.stop();
   await cluster.start();
   expect(await cluster.run(childrenOf(zk, '/kafka/one/brokers/ids'))).toEqual(['1001']);
+});
+
+test('records stay on disk after the data of ZooKeeper is lost', async () => {
+  const { cluster, ensemble } = await startZooKeeperCluster({ nodes: 1 });
+  await runCommand(cluster, 'kafka-topics.sh --create --topic orders');
+  const producer = new Producer(cluster.client(), { 'bootstrap.servers': cluster.bootstrap });
+  await cluster.run(producer.sendAndWait({ topic: 'orders', value: utf8('paid-order') }));
+  await cluster.run(producer.close());
+  await cluster.stop();
+  for (const machine of ensemble.machines) {
+    machine.powerOff();
+    await machine.files.remove('/data');
+  }
+  await cluster.files.remove('/kafka-logs/meta.properties');
+  await ensemble.start();
+  await cluster.start();
+  await runCommand(cluster, 'kafka-topics.sh --create --topic orders');
+  await cluster.scheduler.advance(120_000);
+  await cluster.stop();
+  await cluster.start();
+
+  const names = (await cluster.files.list('/kafka-logs')).map(({ name }) => name);
+  const stray = names.find((name) => /^orders-0\.\w{32}-stray$/.test(name));
+  const segment = `/kafka-logs/${stray}/00000000000000000000.log`;
+  expect(await readTextFile(cluster.files, segment)).toContain('paid-order');
+  expect(names).toContain('orders-0');
 });
 
 test('a second broker with the same id gives up', async () => {
