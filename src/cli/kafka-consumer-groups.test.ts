@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { Admin } from '../client/admin/admin.ts';
 import { GroupAdmin } from '../client/admin/group-admin.ts';
 import { Consumer } from '../client/consumer/consumer.ts';
+import { Producer } from '../client/producer/producer.ts';
 import { startTestCluster } from '../testing/cluster.ts';
 import { ToolMachine } from '../testing/tools/tool-run.ts';
 import { kafkaConsumerGroups } from './kafka-consumer-groups.ts';
@@ -43,5 +44,34 @@ test('a group with the protocol of KIP-848 is listed with its type and described
   expect(await ask('--describe', '--group', 'shop', '--members')).toMatch(/^shop .* 2 *$/m);
   expect(await ask('--describe', '--group', 'shop', '--state')).toMatch(/uniform +Stable +1/);
   await cluster.run(consumer.close());
+  await cluster.stop();
+});
+
+test('--from-file reads quoted names and its own export, and resets nothing from a malformed file', async () => {
+  const cluster = await startTestCluster();
+  const topic = 'shop.orders.events.eu-west.v1';
+  const producer = new Producer(cluster.client(), { 'bootstrap.servers': cluster.bootstrap });
+  for (let n = 0; n < 5; n++) await cluster.run(producer.sendAndWait({ topic, value: null }));
+  await cluster.run(producer.close());
+  const machine = new ToolMachine(cluster);
+  const reset = async (args: string) => {
+    const line = `--bootstrap-server ${cluster.bootstrap} --reset-offsets ${args}`;
+    return (await machine.run(kafkaConsumerGroups, line.split(' '))).stdout.trim();
+  };
+  const importing = (csv: string) => {
+    machine.files.create('/plan.csv').write(0, [new TextEncoder().encode(csv)]);
+    return reset('--group eu,"blue" --from-file /plan.csv --execute');
+  };
+  const exported = () => reset('--all-groups --all-topics --to-current --dry-run --export');
+  const lineAt = (offset: number) => `"eu,""blue""",${topic},0,${offset}`;
+
+  await importing(`\uFEFF"${topic}",0,1\r\n\r\n`);
+  expect(await exported()).toBe(lineAt(1));
+  await importing(`${lineAt(2)}\nother,${topic},0,4\n`);
+  expect(await exported()).toBe(lineAt(2));
+  for (const bad of [`${topic};0;3`, `${topic},0,`, `${topic},0,x`])
+    expect(await importing(`${topic},0,3\n${bad}`)).toContain('Line 2 of the reset plan is not');
+  expect(await importing(`other,${topic},0,4`)).toContain('No reset plan for eu,"blue" found');
+  expect(await exported()).toBe(lineAt(2));
   await cluster.stop();
 });

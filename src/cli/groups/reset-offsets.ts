@@ -11,6 +11,7 @@ import type { JoptOptionSet } from '../parsers/jopt-parser.ts';
 import { describeError, JavaError, readFileAsString } from '../tool.ts';
 import type { GroupClients } from './describe-groups.ts';
 import { parseDateTime, parseDuration } from './iso-time.ts';
+import { formatOffsetLine, parseOffsetLines } from './offsets-csv.ts';
 import { partitionsOf } from './topic-arguments.ts';
 
 type NewOffset = TopicPartition & { readonly offset: number };
@@ -74,15 +75,17 @@ function printTable(
   }
 }
 
-/** Prints `topic,partition,offset`. With several groups, each line starts with the group. */
+/** Prints `topic,partition,offset`. Unless one `--group` is given, each line starts with the group. */
 function printCsv(
-  { output }: JoptCall,
+  { options, output }: JoptCall,
   planned: readonly (readonly [string, readonly NewOffset[]])[],
 ): void {
-  const hasGroups = 1 < planned.length;
+  const hasGroups = options.valuesOf('group').length !== 1;
   for (const [group, offsets] of planned) {
     for (const { topic, partition, offset } of offsets) {
-      output.out([...(hasGroups ? [group] : []), topic, partition, offset].join(','));
+      output.out(
+        formatOffsetLine({ group: hasGroups ? group : undefined, topic, partition, offset }),
+      );
     }
   }
   output.out();
@@ -97,7 +100,9 @@ async function planOffsets(
   const committed = await groups.offsets(group);
   const fromFile = options.valueOf('from-file');
   if (fromFile !== undefined) {
-    const wanted = parseCsv(await readFileAsString(call.ctx, fromFile), group);
+    const lines = parseOffsetLines(await readFileAsString(call.ctx, fromFile));
+    const wanted = lines.filter((line) => (line.group ?? group) === group);
+    if (wanted.length === 0) call.output.out(`\nError: No reset plan for ${group} found`);
     return await withinLog(call, admin, wanted);
   }
   const partitions = await choosePartitions(call, admin, committed);
@@ -232,16 +237,4 @@ async function withinLog(
     }
     return each;
   });
-}
-
-function parseCsv(text: string, group: string): readonly NewOffset[] {
-  return text
-    .split(/\r?\n/)
-    .map((line) => line.split(',').map((cell) => cell.trim()))
-    .filter((cells) => 3 <= cells.length)
-    .filter((cells) => cells.length === 3 || cells[0] === group)
-    .map((cells) => {
-      const [topic = '', partition = '', offset = ''] = cells.slice(-3);
-      return { topic, partition: Number(partition), offset: Number(offset) };
-    });
 }

@@ -108,7 +108,8 @@ function parsePlan(text: string): ReadonlyMap<string, number> {
   return new Map(
     lines.map((line) => {
       const [topic = '', partition, offset, ...rest] = line.split(',');
-      if (offset === undefined || 0 < rest.length) {
+      const isNumbers = [partition, offset].every((cell) => /^\s*-?\d+\s*$/.test(cell ?? ''));
+      if (!isNumbers || 0 < rest.length) {
         throw refuse('Reset plan CSV file is not following the format `TOPIC,PARTITION,OFFSET`.');
       }
       return [formatTopicPartition({ topic, partition: Number(partition) }), Number(offset)];

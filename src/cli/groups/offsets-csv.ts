@@ -1,0 +1,43 @@
+import type { TopicPartition } from '../../client/connection/topic-partition.ts';
+import { JavaError } from '../tool.ts';
+
+/** One line of the file that `--export` writes and `--from-file` reads. */
+export interface OffsetLine extends TopicPartition {
+  /** Undefined in the file of a single group. */
+  readonly group: string | undefined;
+  readonly offset: number;
+}
+
+const name = String.raw`\s*("(?:[^"]|"")*"|[^,"][^,]*?)\s*`;
+const integer = String.raw`\s*"?(-?\d+)"?\s*`;
+const linePattern = new RegExp(`^(?:${name},)?${name},${integer},${integer}$`);
+
+export function formatOffsetLine({ group, topic, partition, offset }: OffsetLine): string {
+  const cells = [topic, partition, offset];
+  if (group === undefined) return cells.join();
+  return [/[",\s]/.test(group) ? `"${group.replaceAll('"', '""')}"` : group, ...cells].join();
+}
+
+/** Reads `[group,]topic,partition,offset`. Apache's tool quotes long names. Throws JavaError for any other line. */
+export function parseOffsetLines(text: string): readonly OffsetLine[] {
+  return text.split(/\r\n?|\n/).flatMap((line, index) => {
+    if (line.trim() === '') return [];
+    const [, group, topic, partition, offset] = linePattern.exec(line.trim()) ?? [];
+    if (topic === undefined) {
+      throw new JavaError(
+        'java.io.IOException',
+        `Line ${index + 1} of the reset plan is not [GROUP,]TOPIC,PARTITION,OFFSET: ${line}`,
+      );
+    }
+    return {
+      group: group && unquote(group),
+      topic: unquote(topic),
+      partition: Number(partition),
+      offset: Number(offset),
+    };
+  });
+}
+
+function unquote(cell: string): string {
+  return cell.startsWith('"') ? cell.slice(1, -1).replaceAll('""', '"') : cell;
+}
