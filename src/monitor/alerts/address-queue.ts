@@ -45,6 +45,16 @@ export class AddressQueue {
     if (!this.#isDraining) void this.#drain();
   }
 
+  /** Removes and returns the alerts that belong to another address now, the oldest first. */
+  release(hasMoved: (alert: QueuedAlert) => boolean): readonly QueuedAlert[] {
+    const moved = [...this.#alerts].filter(hasMoved);
+    for (const alert of moved) {
+      this.#alerts.delete(alert);
+      this.#backoffs.delete(alert.ruleId);
+    }
+    return moved;
+  }
+
   /** Sends one message at the address's next turn, without a retry. */
   send(rule: AlertRule, body: string): Promise<Delivery> {
     const { scheduler, signal } = this.#ports;

@@ -58,6 +58,9 @@ export class Alerts {
   /** Reads the rules again. Must be called after each change of the rules. */
   async reload(): Promise<void> {
     this.#watch.rules = await this.store.rules();
+    // Waiting alerts follow their rule to its new address. Otherwise later ones would overtake them.
+    for (const queue of this.#queues.values())
+      this.#enqueue(queue.release((alert) => this.#queueOf(this.#ruleOf(alert)) !== queue));
   }
 
   get settings(): DeliverySettings {

@@ -24,7 +24,7 @@ export interface PartitionRates {
 const windowMs = 30_000;
 const pointEveryMs = 3_500;
 /** Kafka Streams commits every 30 s by default. */
-const patienceMinMs = 40_000;
+export const patienceMinMs = 40_000;
 const patienceMaxMs = 600_000;
 /** A commit is seen up to one round late. The lag is then too high by the writes of that time. */
 const jitterSeconds = 2;

@@ -9,6 +9,7 @@ import type { GroupDetail } from '../api/group-routes.ts';
 import type { Listing } from '../api/listing.ts';
 import type { TopicActivity } from '../api/topic-routes.ts';
 import type { GroupSummary } from './cluster-snapshot.ts';
+import { lagOf, summaryOf } from './group-lag.ts';
 import { GroupWatch } from './group-watch.ts';
 import type { RetentionOutlook } from './retention-outlook.ts';
 
@@ -133,4 +134,40 @@ test('the outlook says when retention reaches unread records, and what it has de
   expect((await outlook()).next?.setting).toBe('retention.bytes');
   await efak.fetch('POST', `${orders}/truncate`, {});
   expect(await outlook()).toEqual({ lost: 24, isPartial: false });
+});
+
+test.each([
+  { name: 'hangs on it', ends: () => [3, 2], status: 'stuck', isNamed: true },
+  {
+    name: 'ignores its new record',
+    ends: (s: number) => [s < 5 ? 0 : 1, 1],
+    status: 'unknown',
+    isNamed: true,
+  },
+  { name: 'has started at its end', ends: () => [3, 1], status: 'up-to-date', isNamed: false },
+])('a member that has no commit on a partition and $name', ({ ends, status, isNamed }) => {
+  const [first, second] = [
+    { topic: 't', partition: 0 },
+    { topic: 't', partition: 1 },
+  ];
+  const members = [{ memberId: 'm', clientId: 'c', host: 'h', assignment: [first, second] }];
+  const group = { groupId: 'g', state: 'Stable', members, committed: [{ ...second, offset: 1 }] };
+  const watch = new GroupWatch();
+  const summaries = Array.from({ length: 60 }, (_, seconds) => {
+    const known = new Map(ends(seconds).map((end, partition) => [`t-${partition}`, end]));
+    const rows = lagOf(group, {
+      names: new Set(known.keys()),
+      withoutLeader: new Set(),
+      ends: known,
+    });
+    const diagnosis = watch.take(group, rows, 1_000 * seconds, () => 'records');
+    return summaryOf(group, rows, {
+      diagnosis,
+      health: undefined,
+      ages: { timeLag: () => undefined },
+    });
+  });
+  const { diagnosis, isLagAtLeast } = summaries.at(-1)!;
+  expect([diagnosis.status, diagnosis.at, isLagAtLeast]).toEqual([status, undefined, isNamed]);
+  expect(diagnosis.uncommitted).toEqual(isNamed ? [first] : undefined);
 });

@@ -1,5 +1,10 @@
 import type { TopicPartition } from '../../client/connection/topic-partition.ts';
-import type { PartitionRates, PartitionTrack, PartitionTrend } from './commit-track.ts';
+import {
+  type PartitionRates,
+  type PartitionTrack,
+  type PartitionTrend,
+  patienceMinMs,
+} from './commit-track.ts';
 
 /** From the most to the least troubled. */
 export const groupStatuses = [
@@ -32,6 +37,8 @@ export interface Diagnosis extends Partial<PartitionRates> {
   readonly status: GroupStatus;
   /** The partition that causes it, with its committed offset and its own rates. */
   readonly at?: TopicPartition & PartitionRates & { readonly offset: number };
+  /** Set instead of `at` if a member may hang on one of these partitions, where it has never committed. */
+  readonly uncommitted?: readonly TopicPartition[];
   /** For how long EFAK has seen no commit there. */
   readonly stillSeconds?: number;
   readonly catchUpSeconds?: number;
@@ -58,7 +65,15 @@ export interface MeasuredReader extends PartitionRates {
   readonly partitions: readonly MeasuredPartition[];
 }
 
+/** A member's partition that has had records, but no commit. The member may have started at its end. */
+export interface UncommittedPartition extends TopicPartition {
+  readonly memberId: string;
+  /** When EFAK first saw a new record there. The member has to read that one. */
+  readonly writtenAtMs: number | undefined;
+}
+
 export interface MeasuredGroup {
+  readonly uncommitted: readonly UncommittedPartition[];
   readonly readers: readonly MeasuredReader[];
   readonly nowMs: number;
   readonly members: number;
@@ -92,6 +107,7 @@ export function diagnose(group: MeasuredGroup): Diagnosis {
     whyStuck(group) ??
     whyGrowing(busy, partitions) ??
     whyUnread(group) ??
+    whyUncommitted(group) ??
     withoutTrouble(group, busy);
   return found.status === 'unknown' ? found : { ...rates, ...found };
 }
@@ -114,7 +130,8 @@ function whyRebalancing({
   return isRebalancing || isRestless ? { status: 'rebalancing', rebalances } : undefined;
 }
 
-function whyStuck({ nowMs, readers }: MeasuredGroup): Diagnosis | undefined {
+function whyStuck(group: MeasuredGroup): Diagnosis | undefined {
+  const { nowMs, readers, uncommitted } = group;
   // A reader whose sums shrink is not held up, whatever its single partitions show.
   const still = readers
     .filter((reader) => !isBusy(reader) && reader.trend !== 'shrinking')
@@ -124,8 +141,25 @@ function whyStuck({ nowMs, readers }: MeasuredGroup): Diagnosis | undefined {
   // The partition that has waited longest has stopped the others.
   const worst = highest(still, ({ track }) => -track.waitingSinceMs);
   if (worst === undefined) return undefined;
+  const stillSeconds = (nowMs - worst.track.waitingSinceMs) / 1_000;
   const status = worst.ahead === 'open-transaction' ? 'open-transaction' : 'stuck';
-  return { status, at: placeOf(worst), stillSeconds: (nowMs - worst.track.waitingSinceMs) / 1_000 };
+  // Naming a healthy record would invite the operator to skip it.
+  const suspects = uncommitted.filter(({ memberId }) => memberId === worst.track.memberId);
+  return status === 'stuck' && 0 < suspects.length
+    ? { status, uncommitted: suspects.map(nameOf), stillSeconds }
+    : { status, at: placeOf(worst), stillSeconds };
+}
+
+/** The other partitions may be up to date, but the lag of these is not known. */
+function whyUncommitted({ nowMs, uncommitted }: MeasuredGroup): Diagnosis | undefined {
+  const overdue = uncommitted.filter(
+    ({ writtenAtMs = nowMs }) => patienceMinMs <= nowMs - writtenAtMs,
+  );
+  return overdue.length === 0 ? undefined : { status: 'unknown', uncommitted: overdue.map(nameOf) };
+}
+
+function nameOf({ topic, partition }: TopicPartition): TopicPartition {
+  return { topic, partition };
 }
 
 function whyGrowing(

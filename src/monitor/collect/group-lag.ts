@@ -111,7 +111,10 @@ export function summaryOf(
     timeLag,
     health,
     diagnosis,
-    isLagAtLeast: group.committed === undefined || rows.some(isOutOfReach),
+    isLagAtLeast:
+      group.committed === undefined ||
+      rows.some(isOutOfReach) ||
+      diagnosis.uncommitted !== undefined,
   };
 }
 

@@ -10,6 +10,7 @@ import {
   diagnose,
   type MeasuredPartition,
   type MeasuredReader,
+  type UncommittedPartition,
 } from './group-diagnosis.ts';
 import { type GroupSample, isOutOfReach, type PartitionLag } from './group-lag.ts';
 
@@ -31,6 +32,10 @@ export class GroupWatch {
   #tracks: readonly PartitionTrack[] = [];
   /** Tracks that stood still when a fault hid their lag. They go on when it is known again. */
   #hidden: readonly PartitionTrack[] = [];
+  #uncommitted = new Map<
+    string,
+    { readonly end: number; readonly writtenAtMs: number | undefined }
+  >();
   #takenAtMs = 0;
   #readers = new Map<string, CommitTrack>();
   #rebalancesAtMs: readonly number[] = [];
@@ -68,6 +73,7 @@ export class GroupWatch {
     const members = group.members.length;
     return diagnose({
       nowMs,
+      uncommitted: this.#takeUncommitted(rows, nowMs),
       members,
       isRebalancing: this.#wasRebalancing,
       rebalances: this.#rebalancesAtMs.length,
@@ -92,6 +98,22 @@ export class GroupWatch {
     if (still.length + this.#hidden.length === 0) return [];
     const seen = new Set(known);
     return [...this.#hidden, ...still].filter((track) => !seen.has(track));
+  }
+
+  #takeUncommitted(rows: readonly PartitionLag[], nowMs: number): readonly UncommittedPartition[] {
+    const before = this.#uncommitted;
+    this.#uncommitted = new Map();
+    const found: UncommittedPartition[] = [];
+    for (const row of rows) {
+      const { topic, partition, end, member, reason } = row;
+      if (reason !== 'never-committed' || end === undefined || member === undefined) continue;
+      const name = formatTopicPartition(row);
+      const last = before.get(name);
+      const writtenAtMs = last?.writtenAtMs ?? ((last?.end ?? end) < end ? nowMs : undefined);
+      this.#uncommitted.set(name, { end, writtenAtMs });
+      if (0 < end) found.push({ topic, partition, memberId: member.memberId, writtenAtMs });
+    }
+    return found;
   }
 
   #takeReaders(all: readonly MeasuredPartition[], nowMs: number): readonly MeasuredReader[] {

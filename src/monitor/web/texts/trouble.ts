@@ -70,6 +70,7 @@ export const troubleEn = {
   'status-up-to-date': 'Up to date',
   'status-idle': 'Idle',
   'why-stuck': 'No commit past offset {offset} of {partition} for {time}',
+  'why-uncommitted': 'The group has never committed on {partitions}',
   'why-open-transaction': 'A transaction is open at offset {offset} of {partition}',
   'why-rebalancing': 'Rebalances in the last minute: {rebalances}',
   'why-rebalancing-long': 'One rebalance has lasted for more than a minute',
@@ -87,6 +88,8 @@ export const troubleEn = {
   'why-idle': 'No members, and nothing to read',
   'advice-stuck':
     'The consumer is a member, but does not get past this offset. Look at the record and at the consumer’s log. If the consumer commits in batches, the cause may be a later record. A consumer that commits rarely looks the same until its next commit.',
+  'advice-uncommitted':
+    'Without a commit, EFAK cannot tell where the consumer is. It may hang on a record there. Look at the consumer’s log before you skip any record.',
   'advice-open-transaction':
     'A consumer with read_committed waits until the producer commits or aborts, or until the transaction times out.',
   'advice-rebalancing':
@@ -194,6 +197,7 @@ export const troubleZh: typeof troubleEn = {
   'status-up-to-date': '已跟上',
   'status-idle': '空闲',
   'why-stuck': '{partition} 停在 offset {offset}，已有 {time}没有提交',
+  'why-uncommitted': '消费者组从未在 {partitions} 上提交过',
   'why-open-transaction': '{partition} 的 offset {offset} 处有未结束的事务',
   'why-rebalancing': '最近 1 分钟再均衡 {rebalances} 次',
   'why-rebalancing-long': '一次再均衡已持续 1 分钟以上',
@@ -211,6 +215,8 @@ export const troubleZh: typeof troubleEn = {
   'why-idle': '没有成员，也没有未读记录',
   'advice-stuck':
     '消费者仍在组内，但一直过不了这个 offset。请查看这条记录和消费者的日志。如果消费者按批提交，原因可能是后面的某条记录。很少提交的消费者在下一次提交之前也会显示成这样。',
+  'advice-uncommitted':
+    '没有提交，EFAK 无法判断消费者读到了哪里，它可能正卡在这些分区的某条记录上。跳过任何记录之前，请先查看消费者的日志。',
   'advice-open-transaction':
     '使用 read_committed 的消费者会一直等待，直到生产者提交或回滚，或者事务超时。',
   'advice-rebalancing':

@@ -1,4 +1,5 @@
 import { fill } from '../../../ui/translate.ts';
+import { partitionName } from '../../cluster/partition-name.ts';
 import { type GroupSummary, troubleOf } from '../../collect/cluster-snapshot.ts';
 import type { Diagnosis, GroupStatus } from '../../collect/group-diagnosis.ts';
 import { type Cell, figure, ranked, sumCell } from '../controls/cells.ts';
@@ -40,7 +41,9 @@ export function statusTag(diagnosis: Diagnosis) {
 
 /** Says in one line what the measurements show. */
 export function whatHappens(diagnosis: Diagnosis): string {
-  const { status, at, stillSeconds, catchUpSeconds, rebalances } = diagnosis;
+  const { status, at, stillSeconds, catchUpSeconds, rebalances, uncommitted } = diagnosis;
+  if (uncommitted !== undefined)
+    return fill(text['why-uncommitted'], { partitions: uncommitted.map(partitionName).join(', ') });
   if (status === 'catching-up' && catchUpSeconds === undefined)
     return text['why-catching-up-partly'];
   if (status === 'rebalancing' && rebalances === 0) return text['why-rebalancing-long'];

@@ -19,8 +19,10 @@ const retentionEveryMs = 30_000;
 
 /** Says why a group lags, what to do, and when retention deletes what it has not read. */
 export function LagCause({ alias, path, diagnosis, atMs }: Props) {
-  const { status, at } = diagnosis;
-  const advice = (text as Readonly<Record<string, string>>)[`advice-${status}`];
+  const { status, at, uncommitted } = diagnosis;
+  const advice = (text as Readonly<Record<string, string>>)[
+    `advice-${uncommitted ? 'uncommitted' : status}`
+  ];
   const isBehind = !['up-to-date', 'idle', 'unknown', 'measuring'].includes(status);
   return (
     <section class={`card banner cause ${toneOf(diagnosis)}`}>
