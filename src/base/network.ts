@@ -91,6 +91,8 @@ export type NetworkErrorCode =
   | 'ETIMEDOUT'
   | 'EACCES'
   | 'ABORTED'
+  /** TLS refused the peer, for example its certificate. A retry would fail, too. */
+  | 'HANDSHAKE'
   | 'UNKNOWN';
 
 export class NetworkError extends Error {

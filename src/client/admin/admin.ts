@@ -29,6 +29,15 @@ import { type TopicDescription, toDescription } from './topic-description.ts';
 /** Special values for the timestamp in ListOffsets. */
 export const specialTimestamps = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
 
+interface TopicResults {
+  readonly throttleTimeMs: number;
+  readonly results: readonly {
+    readonly name: string | null;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+  }[];
+}
+
 /** Kafka's Admin: the requests that Kafka's tools send to a cluster. Calls reject with a ClientError. */
 export class Admin {
   readonly client: ClusterClient;
@@ -64,13 +73,27 @@ export class Admin {
     this.client.dispose();
   }
 
-  /** Sends the request to any broker and retries. `apiName` appears in the timeout message. */
+  /**
+   * Sends the request to any broker and retries. `apiName` appears in the timeout message. Brokers with ZooKeeper do
+   * not forward a request to the controller, so after NOT_CONTROLLER it goes there directly.
+   */
   call<Q extends MessageSchema, S extends MessageSchema>(
     apiName: string,
     call: ApiCall<Q, S>,
     message: MessageInput<Q>,
   ): Promise<MessageOf<S>> {
-    return this.retry(apiName, () => this.client.sendToAny(call, message));
+    const { client } = this;
+    let needsController = false;
+    return this.retry(apiName, async () => {
+      if (needsController) await client.metadata.refresh();
+      const { controllerId } = client.metadata;
+      const response = await (needsController && 0 <= controllerId
+        ? client.sendTo(controllerId, call, message)
+        : client.sendToAny(call, message));
+      if (!isFromOtherThanController(response)) return response;
+      needsController = true;
+      throw new BrokerError('NOT_CONTROLLER');
+    });
   }
 
   callBroker<Q extends MessageSchema, S extends MessageSchema>(
@@ -123,23 +146,24 @@ export class Admin {
   }
 
   async createTopic(topic: NewTopic): Promise<void> {
-    const response = await this.call('createTopics', createTopicsCall, {
-      topics: [toCreatable(topic)],
-      timeoutMs: this.client.config.requestTimeoutMs,
+    await this.#changeTopics([topic.name], async () => {
+      const { throttleTimeMs, topics } = await this.call('createTopics', createTopicsCall, {
+        topics: [toCreatable(topic)],
+        timeoutMs: this.client.config.requestTimeoutMs,
+      });
+      return { throttleTimeMs, results: topics };
     });
-    for (const { errorCode, errorMessage } of response.topics)
-      throwIfError(errorCode, errorMessage);
   }
 
   async deleteTopics(names: readonly string[]): Promise<void> {
-    const response = await this.call('deleteTopics', deleteTopicsCall, {
-      topics: names.map((name) => ({ name })),
-      topicNames: names,
-      timeoutMs: this.client.config.requestTimeoutMs,
+    await this.#changeTopics(names, async (topicNames) => {
+      const { throttleTimeMs, responses } = await this.call('deleteTopics', deleteTopicsCall, {
+        topics: topicNames.map((name) => ({ name })),
+        topicNames,
+        timeoutMs: this.client.config.requestTimeoutMs,
+      });
+      return { throttleTimeMs, results: responses };
     });
-    for (const { errorCode, errorMessage } of response.responses) {
-      throwIfError(errorCode, errorMessage);
-    }
   }
 
   /** Raises the number of partitions. `assignments` holds the replicas of the new partitions only. */
@@ -149,16 +173,41 @@ export class Admin {
       { count: number; assignments: readonly (readonly number[])[] | null }
     >,
   ): Promise<void> {
-    const response = await this.call('createPartitions', createPartitionsCall, {
-      topics: [...topics].map(([name, { count, assignments }]) => ({
-        name,
-        count,
-        assignments: assignments?.map((brokerIds) => ({ brokerIds })) ?? null,
-      })),
-      timeoutMs: this.client.config.requestTimeoutMs,
-    });
-    for (const { errorCode, errorMessage } of response.results)
-      throwIfError(errorCode, errorMessage);
+    await this.#changeTopics([...topics.keys()], (names) =>
+      this.call('createPartitions', createPartitionsCall, {
+        topics: [...topics]
+          .filter(([name]) => names.includes(name))
+          .map(([name, { count, assignments }]) => ({
+            name,
+            count,
+            assignments: assignments?.map((brokerIds) => ({ brokerIds })) ?? null,
+          })),
+        timeoutMs: this.client.config.requestTimeoutMs,
+      }),
+    );
+  }
+
+  /** Repeats a change for the topics that a quota has refused (KIP-599). Then throws the first error, if any. */
+  async #changeTopics(
+    names: readonly string[],
+    send: (names: readonly string[]) => Promise<TopicResults>,
+  ): Promise<void> {
+    const { clock } = this.client.ports;
+    const deadlineMs = clock.monotonicMs() + this.apiTimeoutMs;
+    const done: TopicResults['results'][number][] = [];
+    for (let left = names; ; ) {
+      const { throttleTimeMs, results } = await send(left);
+      const pauseMs = Math.max(throttleTimeMs, this.client.backoffMs(0));
+      const hasTime = clock.monotonicMs() + pauseMs < deadlineMs;
+      const throttled = results.filter(
+        ({ errorCode }) => hasTime && errorNameOf(errorCode) === 'THROTTLING_QUOTA_EXCEEDED',
+      );
+      done.push(...results.filter((result) => !throttled.includes(result)));
+      if (throttled.length === 0) break;
+      left = throttled.map(({ name }) => name ?? '');
+      await this.client.pause(pauseMs);
+    }
+    for (const { errorCode, errorMessage } of done) throwIfError(errorCode, errorMessage);
   }
 
   /** Returns the ongoing reassignments by `topic-partition`. */
@@ -186,24 +235,33 @@ export class Admin {
     partitions: readonly (TopicPartition & { readonly timestamp: number })[],
     isolation: 'read_uncommitted' | 'read_committed' = 'read_uncommitted',
   ): Promise<readonly ListedOffset[]> {
+    return await this.perLeader('listOffsets', partitions, (nodeId, own) =>
+      this.listOffsetsAt(nodeId, own, isolation),
+    );
+  }
+
+  /** Asks one leader, without a retry. */
+  async listOffsetsAt(
+    nodeId: number,
+    partitions: readonly (TopicPartition & { readonly timestamp: number })[],
+    isolation: 'read_uncommitted' | 'read_committed',
+  ): Promise<readonly ListedOffset[]> {
+    const topics = groupByTopic(partitions).map(({ topic, partitions: asked }) => ({
+      name: topic,
+      partitions: asked.map(({ partition, timestamp }) => ({
+        partitionIndex: partition,
+        timestamp,
+      })),
+    }));
     const isolationLevel = isolation === 'read_committed' ? 1 : 0;
-    return await this.perLeader('listOffsets', partitions, async (nodeId, own) => {
-      const topics = groupByTopic(own).map(({ topic, partitions: asked }) => ({
-        name: topic,
-        partitions: asked.map(({ partition, timestamp }) => ({
-          partitionIndex: partition,
-          timestamp,
-        })),
-      }));
-      const message = { replicaId: -1, isolationLevel, topics };
-      const response = await this.client.sendTo(nodeId, listOffsetsCall, message);
-      return response.topics.flatMap((topic) =>
-        topic.partitions.map(({ partitionIndex, errorCode, offset, timestamp }) => {
-          throwIfError(errorCode);
-          return { topic: topic.name, partition: partitionIndex, offset, timestamp };
-        }),
-      );
-    });
+    const message = { replicaId: -1, isolationLevel, topics };
+    const response = await this.client.sendTo(nodeId, listOffsetsCall, message);
+    return response.topics.flatMap((topic) =>
+      topic.partitions.map(({ partitionIndex, errorCode, offset, timestamp }) => {
+        throwIfError(errorCode);
+        return { topic: topic.name, partition: partitionIndex, offset, timestamp };
+      }),
+    );
   }
 
   /** Deletes all records before the given offsets. -1 means the high watermark. */
@@ -289,6 +347,16 @@ export class Admin {
     const isKnown = this.client.metadata.topics.get(topic)?.partitions[partition] !== undefined;
     return new BrokerError(isKnown ? 'LEADER_NOT_AVAILABLE' : 'UNKNOWN_TOPIC_OR_PARTITION');
   }
+}
+
+/** The error may be in the response itself, or in the result of each topic or partition. */
+function isFromOtherThanController(part: unknown): boolean {
+  if (typeof part !== 'object' || part === null || ArrayBuffer.isView(part)) return false;
+  const { errorCode = 0 } = part as { readonly errorCode?: number };
+  return (
+    errorNameOf(errorCode) === 'NOT_CONTROLLER' ||
+    Object.values(part).some(isFromOtherThanController)
+  );
 }
 
 /** Throws BrokerError unless the code is 0. */

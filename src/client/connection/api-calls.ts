@@ -171,7 +171,7 @@ export const offsetCommitCall = call(
   offsetCommitResponse,
   [2, 9],
 );
-export const offsetFetchCall = call('OffsetFetch', offsetFetchRequest, offsetFetchResponse, [8, 9]);
+export const offsetFetchCall = call('OffsetFetch', offsetFetchRequest, offsetFetchResponse, [7, 9]);
 export const findCoordinatorCall = call(
   'FindCoordinator',
   findCoordinatorRequest,

@@ -10,6 +10,7 @@ import { authenticate } from './authenticate.ts';
 import {
   ConfigError,
   DisconnectedError,
+  SslAuthenticationError,
   TimeoutError,
   UnsupportedVersionError,
 } from './client-errors.ts';
@@ -361,8 +362,12 @@ function openSocket(
   { address, timeoutMs }: { readonly address: SocketAddress; readonly timeoutMs: number },
 ): Promise<Connection> {
   if (tls === undefined) return network.connect(address, { timeoutMs });
-  if (network.tls !== undefined) return network.tls.connect(address, tls, { timeoutMs });
-  throw new ConfigError('This host has no TLS. Use a listener without SSL');
+  if (network.tls === undefined)
+    throw new ConfigError('This host has no TLS. Use a listener without SSL');
+  return network.tls.connect(address, tls, { timeoutMs }).catch((cause: NetworkError) => {
+    if (cause.code !== 'HANDSHAKE') throw cause;
+    throw new SslAuthenticationError(`SSL handshake failed: ${cause.message}`, { cause });
+  });
 }
 
 function disconnected(error: NetworkError | undefined): DisconnectedError {

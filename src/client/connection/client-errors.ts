@@ -32,6 +32,13 @@ export class AuthenticationError extends BrokerError {
   }
 }
 
+/** The TLS handshake failed, for example on a certificate that the client does not trust. */
+export class SslAuthenticationError extends AuthenticationError {
+  override get javaName(): string {
+    return 'org.apache.kafka.common.errors.SslAuthenticationException';
+  }
+}
+
 /** The call timed out. */
 export class TimeoutError extends ClientError {
   override readonly name = 'TimeoutError';

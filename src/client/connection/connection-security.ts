@@ -24,7 +24,10 @@ const protocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
 
 /** Reads `security.protocol`, `sasl.mechanism` and `sasl.jaas.config`. Throws ConfigError. */
 export function readSecurity(reader: SettingsReader): ConnectionSecurity {
-  const protocol = reader.oneOf('security.protocol', protocols, 'PLAINTEXT');
+  const given = reader.string('security.protocol', 'PLAINTEXT').trim().toUpperCase();
+  const protocol =
+    protocols.find((each) => each === given) ??
+    reader.oneOf('security.protocol', protocols, 'PLAINTEXT');
   if (protocol === 'PLAINTEXT') return plaintext;
   return {
     sasl: protocol.startsWith('SASL_') ? readCredentials(reader) : undefined,

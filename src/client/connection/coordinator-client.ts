@@ -44,12 +44,14 @@ export class CoordinatorClient {
   /** Sends a request once. Uses a separate connection, so that a join does not delay fetches. */
   async send<Q extends MessageSchema, S extends MessageSchema>(
     call: ApiCall<Q, S>,
-    message: MessageInput<Q>,
+    message: MessageInput<Q> | ((version: number) => MessageInput<Q>),
     timeoutMs?: number,
   ): Promise<MessageOf<S>> {
     try {
       const { nodeId } = await this.node();
-      return await this.#client.sendTo(coordinatorConnectionId(nodeId), call, message, timeoutMs);
+      const connection = await this.#client.connectionTo(coordinatorConnectionId(nodeId));
+      const request = typeof message === 'function' ? message(connection.versionOf(call)) : message;
+      return await connection.send(call, request, timeoutMs);
     } catch (error) {
       if (error instanceof ClientError && error.isRetriable) this.forget();
       throw error;

@@ -48,13 +48,14 @@ export class GroupCoordinatorClient extends CoordinatorClient {
             name: topic,
             partitionIndexes: own.map(({ partition }) => partition),
           }));
-    const response = await this.send(offsetFetchCall, {
-      groups: [{ groupId: this.groupId, memberEpoch: -1, topics }],
+    const { groupId } = this;
+    const response = await this.send(offsetFetchCall, (version) => ({
+      ...(version < 8 ? { groupId, topics } : { groups: [{ groupId, memberEpoch: -1, topics }] }),
       requireStable: true,
-    });
-    const group = response.groups[0];
-    this.check(group?.errorCode ?? 0);
-    return (group?.topics ?? []).flatMap(({ name, partitions: own }) =>
+    }));
+    const group = response.groups[0] ?? response;
+    this.check(group.errorCode);
+    return group.topics.flatMap(({ name, partitions: own }) =>
       own.flatMap((each) => {
         this.check(each.errorCode);
         if (each.committedOffset < 0 && partitions !== undefined) return [];

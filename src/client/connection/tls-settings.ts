@@ -50,8 +50,8 @@ function storeOf(
   const content = read(`ssl.${store}.content`);
   if (content === undefined) return undefined;
   const type = read(stores[store].type) ?? 'JKS';
-  if (type === 'PEM') return content;
+  if (type.toUpperCase() === 'PEM') return content;
   return refuse(
-    `ssl.${store}.type ${type} is not supported. Convert the file to PEM, for example with openssl pkcs12, and set ssl.${store}.type=PEM`,
+    `ssl.${store}.type ${type} is not supported. Convert the file to PEM, for example with keytool -importkeystore -deststoretype PKCS12 and then openssl pkcs12, and set ssl.${store}.type=PEM`,
   );
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { startTestCluster, type TestCluster } from '../../testing/cluster.ts';
+import { runCommand } from '../../testing/zookeeper/recorded-cluster.ts';
 import { Admin } from '../admin/admin.ts';
 import { formatTopicPartition } from '../connection/topic-partition.ts';
 import { Producer } from '../producer/producer.ts';
@@ -226,4 +227,27 @@ test('an empty partition does not delay the reading of a full one', async () => 
   const startMs = cluster.clock.monotonicMs();
   await pollUntil(cluster, [consumer], () => consumer.position(full) === 5000);
   expect(cluster.clock.monotonicMs() - startMs).toBeLessThan(consumer.config.fetchMaxWaitMs);
+});
+
+test('a partition without a leader holds up no other, and is read when its broker is back', async () => {
+  const cluster = await startTestCluster({ nodes: 3 });
+  await runCommand(cluster, `kafka-topics.sh --create --topic ${topic} --replica-assignment 1,2,3`);
+  const producer = new Producer(cluster.client(), { 'bootstrap.servers': cluster.bootstrap });
+  const partitions = [0, 1, 2].map((partition) => ({ topic, partition }));
+  for (const each of partitions) producer.send({ ...each, value: null });
+  await cluster.run(producer.close());
+  await cluster.crash(3);
+  const consumer = consumerOf(cluster, { 'default.api.timeout.ms': '5000' });
+  consumer.assign(partitions);
+  const read: number[] = [];
+  const pollFor = async (seconds: number) => {
+    for (let second = 0; second < seconds; second++)
+      for (const { partition } of await cluster.run(consumer.poll(1_000))) read.push(partition);
+  };
+  await pollFor(30);
+  expect(read.toSorted()).toEqual([0, 1]);
+  await cluster.start(3);
+  await pollFor(10);
+  expect(read.toSorted()).toEqual([0, 1, 2]);
+  await cluster.run(consumer.close());
 });

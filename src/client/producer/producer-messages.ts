@@ -1,4 +1,4 @@
-import { BrokerError } from '../connection/client-errors.ts';
+import { BrokerError, TimeoutError } from '../connection/client-errors.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 
 /** Returns the message of Kafka's TimeoutException for a batch that was not delivered in time. */
@@ -9,7 +9,8 @@ export function expiryMessage(batch: ProducerBatch, nowMs: number): string {
 
 /** Returns the warning that Kafka's Sender logs before it retries a batch. */
 export function retryMessage(batch: ProducerBatch, attemptsLeft: number, error: Error): string {
-  const code = error instanceof BrokerError ? error.code : 'NETWORK_EXCEPTION';
+  const unanswered = error instanceof TimeoutError ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION';
+  const code = error instanceof BrokerError ? error.code : unanswered;
   return `Got error produce response on topic-partition ${batch.topic}-${batch.partition}, retrying (${attemptsLeft} attempts left). Error: ${code}`;
 }
 

@@ -9,7 +9,7 @@ import {
   type TlsNetwork,
 } from '../../base/network.ts';
 import type { TlsClientSettings, TlsIdentity, TlsServerSettings } from '../../base/tls.ts';
-import { toNetworkError } from './internal/errors.ts';
+import { codeOf, toNetworkError } from './internal/errors.ts';
 import { NodeConnection } from './node-connection.ts';
 
 type ListenerOf = (server: Server, host: string) => Listener;
@@ -73,7 +73,7 @@ export class NodeTlsNetwork implements TlsNetwork {
         socket.destroy();
         reject(error);
       };
-      const onError = (error: Error) => fail(toNetworkError(error));
+      const onError = (error: Error) => fail(toHandshakeError(error));
       const late = () =>
         fail(
           new NetworkError('ETIMEDOUT', `no connection to ${host}:${port} within ${timeoutMs} ms`),
@@ -89,6 +89,13 @@ export class NodeTlsNetwork implements TlsNetwork {
       });
     });
   }
+}
+
+/** Errors of the socket, such as ECONNRESET, keep their code. OpenSSL's codes have underscores. */
+function toHandshakeError(error: Error): NetworkError {
+  return /^(?!EAI_|ERR_SOCKET_)[A-Z]+_/.test(codeOf(error))
+    ? new NetworkError('HANDSHAKE', error.message.trim(), { cause: error })
+    : toNetworkError(error);
 }
 
 function contextOf({ key, certificateChain, keyPassword, trusted }: TlsIdentity) {
