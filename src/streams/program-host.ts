@@ -32,7 +32,8 @@ export interface ProgramHostOptions {
   readonly stackOf?: (error: Error) => string;
 }
 
-const shutdownSignals = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 };
+/** nodemon restarts a program with SIGUSR2. */
+const shutdownSignals = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129, SIGUSR2: 140 };
 const shownLevels: ReadonlySet<LogLevel> = new Set(['WARN', 'ERROR', 'FATAL']);
 
 /**
@@ -91,6 +92,8 @@ function handleSignals(process: NodeProcess, close: Close): Disposable {
   const listeners = Object.entries(shutdownSignals).map(([signal, exitCode]) => {
     const listener = () => {
       const isHandled = 1 < process.listenerCount(signal);
+      // The program may use this signal for something else.
+      if (isHandled && signal === 'SIGUSR2') return;
       // A second Ctrl-C ends the program immediately.
       if (isClosing && !isHandled) process.exit(exitCode);
       isClosing = true;

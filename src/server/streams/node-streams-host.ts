@@ -1,5 +1,8 @@
+import { resolve } from 'node:path';
+import { withStoreContents } from '../../client/connection/tls-settings.ts';
 import { nodeClock } from '../../host/nodejs/node-clock.ts';
 import { nodeCompression } from '../../host/nodejs/node-compression.ts';
+import { NodeFileSystem } from '../../host/nodejs/node-file-system.ts';
 import { NodeNetwork } from '../../host/nodejs/node-network.ts';
 import { NodeRandom } from '../../host/nodejs/node-random.ts';
 import { nodeScheduler } from '../../host/nodejs/node-scheduler.ts';
@@ -16,5 +19,8 @@ export function nodeStreamsHost(network = new NodeNetwork()): StreamsHost {
     random: new NodeRandom(),
     codecs: portableCodecs(nodeCompression),
   };
-  return programHost({ ports, process, isOwnFrame: (line) => /\/brokerlab\/|node:/.test(line) });
+  return {
+    ...programHost({ ports, process, isOwnFrame: (line) => /\/brokerlab\/|node:/.test(line) }),
+    withStoreContents: (properties) => withStoreContents(new NodeFileSystem(), properties, resolve),
+  };
 }

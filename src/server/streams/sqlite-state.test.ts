@@ -72,7 +72,7 @@ describe('a store on disk', () => {
     const store = disk.openStore('counts');
     store.put('a', value('1'));
     disk.save(() => 1, false);
-    expect(store.size).toBe(0);
+    expect([store.size, disk.position('counts')]).toEqual([1, undefined]);
     for (let i = 0; i < 40_000; i++) store.put(`k${i}`, value('1'));
     disk.save(() => 40_001, false);
     expect(store.size).toBe(40_001);
@@ -201,4 +201,46 @@ test('a key stays deleted when compaction has removed a tombstone that the disk 
   );
   expect([...store.all()].map(({ key }) => key)).toEqual(['kept']);
   await kafka.run(back.close());
+});
+
+test('a persistent store without a changelog keeps its content', async () => {
+  const kafka = await StreamsCluster.start();
+  kafka.stateFolder = sqliteStateFolder;
+  const program: Program = (b) =>
+    b
+      .stream('in')
+      .groupByKey()
+      .count(Materialized.as<unknown, number>('n').withLoggingDisabled())
+      .toStream()
+      .mapValues(String)
+      .to('out');
+  for (const count of [1, 2]) {
+    const streams = await kafka.running(program, { 'state.dir': folder });
+    await kafka.send([
+      [`key${count}`, 'v'],
+      ['k', 'v'],
+    ]);
+    await kafka.pass(2000);
+    // It is on disk before the shutdown, too.
+    const database = sqliteStateFolder(join(folder, 'app')).open('0_0');
+    expect(database.size('n')).toBe(count + 1);
+    database.close();
+    await kafka.run(streams.close());
+  }
+  expect((await kafka.read()).at(-1)).toBe('k=2');
+});
+
+test('a second instance may share a state.dir only without stores on disk', async () => {
+  const kafka = await StreamsCluster.start();
+  kafka.stateFolder = sqliteStateFolder;
+  const program: Program = (b) => b.table('in', Materialized.as('t'));
+  const shared = { 'state.dir': folder };
+  const first = await kafka.running(program, shared);
+  const second = kafka.instance(program, shared);
+  expect(() => second.cleanUp()).toThrow('Give each one its own state.dir');
+  await expect(kafka.run(second.start())).rejects.toThrow('in the same state directory');
+  const inMemory = await kafka.running(program, { ...shared, 'default.dsl.store': 'in_memory' });
+  await kafka.run(Promise.all([first.close(), inMemory.close()]));
+  await kafka.run((await kafka.running(program, shared)).close());
+  expect(kafka.failures).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
+import type { Disposable } from '../../base/disposable.ts';
 import { StreamsException } from '../../streams/records/exceptions.ts';
 import type {
   StateDatabase,
@@ -17,6 +18,8 @@ const schema = `
   CREATE TABLE IF NOT EXISTS times (store TEXT PRIMARY KEY, current_at_ms INTEGER);
 `;
 
+const sqliteBusy = 5;
+
 /** Keeps the stores of an application in a folder, with the SQLite of Node 22.13 and later. */
 export function sqliteStateFolder(path: string): StateFolder {
   const sqlite = process.getBuiltinModule?.('node:sqlite');
@@ -25,12 +28,32 @@ export function sqliteStateFolder(path: string): StateFolder {
       `Stores on disk (state.dir) need Node 22.13 or later, but this is ${process.version}. Without state.dir, stores are kept in memory.`,
     );
   }
+  // SQLite's lock is one of the operating system, so a killed process leaves none behind.
+  const lock = (): Disposable => {
+    mkdirSync(path, { recursive: true });
+    const database = new sqlite.DatabaseSync(join(path, '.lock'));
+    try {
+      database.exec('PRAGMA journal_mode = OFF; BEGIN EXCLUSIVE');
+    } catch (error) {
+      database.close();
+      if (Object(error).errcode !== sqliteBusy) throw error;
+      throw new StreamsException(
+        `Unable to initialize state, this can happen if multiple instances of Kafka Streams are running in the same state directory. Another instance uses ${path}. Give each one its own state.dir.`,
+        { cause: error },
+      );
+    }
+    return { dispose: () => database.close() };
+  };
   return {
+    lock,
     open(taskId) {
       mkdirSync(path, { recursive: true });
       return openDatabase(new sqlite.DatabaseSync(join(path, `${taskId}.sqlite`)));
     },
-    remove: () => rmSync(path, { recursive: true, force: true }),
+    remove() {
+      lock().dispose();
+      rmSync(path, { recursive: true, force: true });
+    },
   };
 }
 

@@ -152,18 +152,18 @@ export interface KGroupedStream<K, V> {
   count(
     named?: Named | Materialized<K, number>,
     materialized?: Materialized<K, number>,
-  ): KTable<K, number>;
+  ): KTable<K, number, never>;
   reduce(
     reducer: (aggregate: V, value: V) => V,
     named?: Named | Materialized<K, V>,
     materialized?: Materialized<K, V>,
-  ): KTable<K, V>;
+  ): KTable<K, V, never>;
   aggregate<VR>(
     initializer: () => VR,
     aggregator: (key: K, value: V, aggregate: VR) => VR,
     named?: Named | Materialized<K, VR>,
     materialized?: Materialized<K, VR>,
-  ): KTable<K, VR>;
+  ): KTable<K, VR, never>;
   /** Aggregates each window of a key separately. */
   windowedBy(windows: SessionWindows): SessionWindowedKStream<K, V>;
   windowedBy(windows: TimeWindows | SlidingWindows): TimeWindowedKStream<K, V>;
@@ -175,13 +175,13 @@ export interface CogroupedKStream<K, VOut> {
     stream: KGroupedStream<K, VIn>,
     aggregator: (key: K, value: VIn, aggregate: VOut) => VOut,
   ): CogroupedKStream<K, VOut>;
-  aggregate(initializer: () => VOut, ...options: TableOptions<K, VOut>): KTable<K, VOut>;
+  aggregate(initializer: () => VOut, ...options: TableOptions<K, VOut>): KTable<K, VOut, never>;
   windowedBy(windows: SessionWindows): SessionWindowedCogroupedKStream<K, VOut>;
   windowedBy(windows: TimeWindows | SlidingWindows): TimeWindowedCogroupedKStream<K, VOut>;
 }
 
 export interface TimeWindowedCogroupedKStream<K, V> {
-  aggregate(initializer: () => V, ...options: TableOptions<K, V>): KTable<Windowed<K>, V>;
+  aggregate(initializer: () => V, ...options: TableOptions<K, V>): KTable<Windowed<K>, V, never>;
 }
 
 export interface SessionWindowedCogroupedKStream<K, V> {
@@ -199,16 +199,16 @@ export interface TimeWindowedKStream<K, V> {
    * has closed.
    */
   emitStrategy(strategy: EmitStrategy): TimeWindowedKStream<K, V>;
-  count(...options: TableOptions<K, number>): KTable<Windowed<K>, number>;
+  count(...options: TableOptions<K, number>): KTable<Windowed<K>, number, never>;
   reduce(
     reducer: (aggregate: V, value: V) => V,
     ...options: TableOptions<K, V>
-  ): KTable<Windowed<K>, V>;
+  ): KTable<Windowed<K>, V, never>;
   aggregate<VR>(
     initializer: () => VR,
     aggregator: (key: K, value: V, aggregate: VR) => VR,
     ...options: TableOptions<K, VR>
-  ): KTable<Windowed<K>, VR>;
+  ): KTable<Windowed<K>, VR, never>;
 }
 
 /**
@@ -235,8 +235,11 @@ type ForeignKeyOptions<K, KO, V> = readonly [
   Materialized<K, V>?,
 ];
 
-/** The latest value of each key (org.apache.kafka.streams.kstream.KTable). */
-export interface KTable<K, V> {
+/**
+ * The latest value of each key (org.apache.kafka.streams.kstream.KTable). `_Deletion` is `never` for a table that
+ * deletes no key, such as a count. Methods read it only through `this`, so that one variable can hold both kinds.
+ */
+export interface KTable<K, V, _Deletion extends null = null> {
   /** Returns undefined unless the store has a name. */
   queryableStoreName(): string | undefined;
   /** Keeps the keys whose value matches the predicate. For other keys, the table has no value. */
@@ -248,10 +251,11 @@ export interface KTable<K, V> {
     predicate: (key: K, value: V) => Awaitable<boolean>,
     ...options: TableOptions<K, V>
   ): KTable<K, V>;
-  mapValues<VR>(
+  mapValues<VR, Deletion extends null = null>(
+    this: KTable<K, V, Deletion>,
     mapper: ValueMapper<K, V, Awaitable<VR>>,
     ...options: TableOptions<K, VR>
-  ): KTable<K, VR>;
+  ): KTable<K, VR, Deletion>;
   /**
    * Like `mapValues`, with a transformer that can use stores. It also gets deletions. The strings
    * are the names of its stores.
@@ -260,14 +264,21 @@ export interface KTable<K, V> {
     supplier: ValueTransformerWithKeySupplier<K, V, VR>,
     ...optionsAndStores: (Materialized<K, VR> | Named | string)[]
   ): KTable<K, VR>;
-  /** Converts every change of the table to a record. A deletion has the value null. */
-  toStream<KR>(
-    mapper: (key: K, value: V | null) => Awaitable<KR>,
+  /** Converts every change of the table to a record. A deletion has the value null. `Annotated` is inferred from a declared type. */
+  toStream<KR, Deletion extends null = null, Annotated extends V | null = never>(
+    this: KTable<K, V, Deletion>,
+    mapper: (key: K, value: V | Deletion) => Awaitable<KR>,
     named?: Named,
-  ): KStream<KR, V | null>;
-  toStream(named?: Named): KStream<K, V | null>;
+  ): KStream<KR, V | Deletion | Annotated>;
+  toStream<Deletion extends null, Annotated extends V | null = never>(
+    this: KTable<K, V, Deletion>,
+    named?: Named,
+  ): KStream<K, V | Deletion | Annotated>;
   /** Delays changes, and forwards only the last one of each key or window. */
-  suppress(suppressed: Suppressed<K>): KTable<K, V>;
+  suppress<Deletion extends null>(
+    this: KTable<K, V, Deletion>,
+    suppressed: Suppressed<K>,
+  ): KTable<K, V, Deletion>;
   /**
    * Groups by another key. When a value changes, the old value is removed from its group and the
    * new value is added to its group.
@@ -314,18 +325,18 @@ export interface KTable<K, V> {
  * A table grouped by another key. Each aggregation also needs a function that removes an old value.
  */
 export interface KGroupedTable<K, V> {
-  count(...options: TableOptions<K, number>): KTable<K, number>;
+  count(...options: TableOptions<K, number>): KTable<K, number, never>;
   reduce(
     adder: (aggregate: V, newValue: V) => V,
     subtractor: (aggregate: V, oldValue: V) => V,
     ...options: TableOptions<K, V>
-  ): KTable<K, V>;
+  ): KTable<K, V, never>;
   aggregate<VR>(
     initializer: () => VR,
     adder: (key: K, newValue: V, aggregate: VR) => VR,
     subtractor: (key: K, oldValue: V, aggregate: VR) => VR,
     ...options: TableOptions<K, VR>
-  ): KTable<K, VR>;
+  ): KTable<K, VR, never>;
 }
 
 interface BranchedSettings<K, V> {

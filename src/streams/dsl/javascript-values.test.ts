@@ -149,12 +149,14 @@ describe('an extracted timestamp', () => {
       .pipe(['k', 'v'])
       .records()[0]
       ?.timestamp();
-  test.each([new Date(5), 5.5, 5n])('%s is converted', (time) => expect(extracted(time)).toBe(5));
+  test.each([new Date(5), 5.5, 5n, '5'])('%s is converted', (time) =>
+    expect(extracted(time)).toBe(5),
+  );
   test.each([undefined, null, Number.NaN, new Date('no')])('%s skips the record', (time) => {
     expect(extracted(time)).toBeUndefined();
   });
-  test('is refused as text', () => {
-    expect(() => extracted('5')).toThrow('The TimestampExtractor: expected milliseconds');
+  test('is refused as other text', () => {
+    expect(() => extracted('5 May')).toThrow('The TimestampExtractor: expected milliseconds');
   });
   test('is not extracted again from a repartition topic', () => {
     const driver = new TextDriver(
@@ -196,7 +198,7 @@ describe('Serdes.JSON', () => {
   ])('keeps %s', (data) => expect(write(read(data))).toBe(data));
   test('reads a number that it has written as a number', () =>
     expect(read(write(1e20))).toBe(1e20));
-  test.each([new Set([1]), new Map(), Number.NaN, Promise.resolve(), Uint8Array.of(1)])(
+  test.each([new Set([1]), new Map(), Promise.resolve(), Uint8Array.of(1)])(
     'refuses %s',
     (lost) => {
       expect(() => write([{ lost }])).toThrow(/cannot keep .* in the field "lost"/);

@@ -27,7 +27,7 @@ import { transformation, type ValueTransformerWithKeySupplier } from './value-tr
 
 const transformPrefix = 'KTABLE-TRANSFORMVALUES-';
 
-export class KTableImpl<K, V> implements KTable<K, V> {
+export class KTableImpl<K, V> implements Omit<KTable<K, V>, 'toStream'> {
   readonly #builder: GraphBuilder;
   readonly parts: KTableParts;
 

@@ -17,7 +17,8 @@ import { addGlobalStore, addGlobalTable, addTable } from './table-source.ts';
 export class StreamsBuilder {
   readonly #builder = new GraphBuilder((builder) => ({
     stream: <K, V>(parts: KStreamParts): KStream<K, V> => new KStreamImpl<K, V>(builder, parts),
-    table: <K, V>(parts: KTableParts): KTable<K, V> => new KTableImpl<K, V>(builder, parts),
+    table: <K, V>(parts: KTableParts): KTable<K, V> =>
+      new KTableImpl<K, V>(builder, parts) as KTable<K, V>,
   }));
 
   /** Reads one topic, several topics, or all topics whose name matches a pattern. */

@@ -9,14 +9,15 @@ const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 /** A deeper value may be circular. `JSON.stringify` reports that. */
 const depthMax = 32;
 
-/** Parses JSON. An integer that a `number` would change becomes a `bigint`. Throws SyntaxError. */
-export function parseExactJson(text: string): unknown {
+/** Parses JSON. An integer that a `number` would change becomes a `bigint`, after `onBigInt`. Throws SyntaxError. */
+export function parseExactJson(text: string, onBigInt?: () => void): unknown {
   const rounded: unknown = JSON.parse(text);
   if (!longNumber.test(text)) return rounded;
   const marker = markerOutside(JSON.stringify(rounded));
   const marked = text.replace(stringOrNumber, (token) =>
     /^-?\d{16,}$/.test(token) && String(Number(token)) !== token ? `"${marker}${token}"` : token,
   );
+  if (marked !== text) onBigInt?.();
   return JSON.parse(marked, (_name, value: unknown) =>
     typeof value === 'string' && value.startsWith(marker)
       ? BigInt(value.slice(marker.length))
@@ -65,7 +66,6 @@ function markerOutside(text: string): string {
 
 /** True if the value needs no replacer, which would slow `JSON.stringify` down. */
 function isPlain(value: unknown, depth: number): boolean {
-  if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object') return typeof value !== 'bigint' && typeof value !== 'function';
   if (value === null) return true;
   if (depthMax < depth) return false;
@@ -101,7 +101,6 @@ function checkValue(name: string, value: unknown): void {
 }
 
 function isLost(value: unknown): boolean {
-  if (typeof value === 'number') return !Number.isFinite(value);
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   if (ArrayBuffer.isView(value) || opaqueClasses.some((type) => value instanceof type)) return true;
   // Sets, maps and iterators.

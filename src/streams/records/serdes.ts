@@ -10,6 +10,7 @@ import {
   SerializationException,
   type Serializer,
 } from './serde.ts';
+import { warnOnce } from './warn-once.ts';
 
 /** Creates a serde from two functions. They never get null. */
 function serdeOf<T>(
@@ -153,36 +154,49 @@ const voidSerde = serdeOf<never>(
   },
 );
 
-const jsonSerde = serdeOf<unknown>(
-  'JSON',
-  (value) => encodeText(stringifyExactJson(value) ?? refuse('JSON', 'what JSON can hold', value)),
-  (bytes, topic) => {
-    try {
-      return parseExactJson(decodeText(bytes));
-    } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
-      throw new SerializationException(`A record of topic ${topic} is not JSON: ${reason}`, {
-        cause: error,
-      });
-    }
-  },
-);
+const jsonSerde = (parse: (text: string) => unknown) =>
+  serdeOf<unknown>(
+    'JSON',
+    (value) => encodeText(stringifyExactJson(value) ?? refuse('JSON', 'what JSON can hold', value)),
+    (bytes, topic) => {
+      try {
+        return parse(decodeText(bytes));
+      } catch (error) {
+        const reason = error instanceof Error ? error.message : String(error);
+        throw new SerializationException(`A record of topic ${topic} is not JSON: ${reason}`, {
+          cause: error,
+        });
+      }
+    },
+  );
+
+const warnOfBigInt = () =>
+  warnOnce(
+    "Serdes.JSON() read a large integer as a bigint, which cannot be mixed with numbers. To round it to a number, use Serdes.JSON({ largeIntegers: 'number' }). To keep it without this warning, use Serdes.JSON({ largeIntegers: 'bigint' }).",
+  );
+
+const jsonSerdes = {
+  unset: jsonSerde((text) => parseExactJson(text, warnOfBigInt)),
+  bigint: jsonSerde(parseExactJson),
+  number: jsonSerde(JSON.parse),
+};
 
 export interface JsonOptions {
   /** The names of fields whose integers are always read as `bigint`, such as 64-bit ids. */
   readonly bigints?: readonly string[];
+  /** How an integer is read that a `number` would round. `bigint` by default. */
+  readonly largeIntegers?: 'bigint' | 'number';
 }
 
-function jsonSerdeWith({ bigints }: JsonOptions = {}): Serde<unknown> {
-  if (bigints === undefined) return jsonSerde();
+function jsonSerdeWith({ bigints, largeIntegers }: JsonOptions = {}): Serde<unknown> {
+  if (![undefined, 'bigint', 'number'].includes(largeIntegers))
+    refuse('JSON', "'bigint' or 'number' as largeIntegers", largeIntegers);
+  if (bigints === undefined) return jsonSerdes[largeIntegers ?? 'unset']();
   if (!Array.isArray(bigints)) refuse('JSON', 'a list of field names as bigints', bigints);
+  if (largeIntegers === 'number')
+    refuse('JSON', "no bigints with largeIntegers: 'number'", bigints);
   const fields = new Set(bigints);
-  const [serializer, plain] = [jsonSerde().serializer(), jsonSerde().deserializer()];
-  return serdeOf<unknown>(
-    'JSON',
-    (value, topic) => serializer.serialize(topic, value) as Uint8Array,
-    (bytes, topic) => withBigInts(plain.deserialize(topic, bytes), fields),
-  )();
+  return jsonSerde((text) => withBigInts(parseExactJson(text), fields))();
 }
 
 const bigIntSerde = serdeOf<bigint>(

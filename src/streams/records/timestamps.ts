@@ -9,7 +9,9 @@ export type Instant = number | Date;
 export function toTimestamp(time: Instant, origin: string): number {
   if (Number.isSafeInteger(time)) return time as number;
   const given: unknown = refusePromise(time, origin, 'Put the time into the record.');
-  const isTime = typeof given === 'number' || typeof given === 'bigint' || given instanceof Date;
+  const isDigits = typeof given === 'string' && /^\d+$/.test(given);
+  const isTime =
+    isDigits || typeof given === 'number' || typeof given === 'bigint' || given instanceof Date;
   const timeMs = isTime ? Math.floor(Number(given)) : Number.NaN;
   if (Number.isSafeInteger(timeMs)) return timeMs;
   throw new IllegalArgumentException(

@@ -28,9 +28,11 @@ export class DiskBytes implements KeyValueBytes {
     this.#store = store;
   }
 
-  /** Approximate: new keys count only when they are on disk. */
   get size(): number {
-    return this.#database.size(this.#store);
+    let size = this.#database.size(this.#store);
+    for (const key of this.#changes.keys(null, null))
+      size += Number(this.get(key) !== null) - Number(this.#read(key) !== null);
+    return size;
   }
 
   /** An estimate of the memory that the changes take. */

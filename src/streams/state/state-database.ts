@@ -1,3 +1,5 @@
+import type { Disposable } from '../../base/disposable.ts';
+
 /** Port: a database on disk with the persistent stores of one task. All calls are synchronous. */
 export interface StateDatabase {
   /** Returns null if the store has no such key. */
@@ -29,6 +31,8 @@ export interface StoreUpdate {
 /** Port: the folder of an application's databases, one for each task. */
 export interface StateFolder {
   open(taskId: string): StateDatabase;
-  /** Deletes all databases. They must be closed. */
+  /** Keeps other instances out, until it is disposed or the process ends. Throws StreamsException if one is there. */
+  lock(): Disposable;
+  /** Deletes all databases. They must be closed. Throws StreamsException if another instance has the lock. */
   remove(): void;
 }

@@ -75,6 +75,8 @@ export interface StoreBuilder<S extends StateStore> {
   withLoggingDisabled(): this;
   loggingEnabled(): boolean;
   logConfig(): Readonly<{ [name: string]: string }>;
+  /** @internal Undefined means `default.dsl.store`. */
+  readonly place?: StorePlace | undefined;
   /** Only for window and session stores: how long the changelog keeps records, in milliseconds. */
   retentionMs?(): number;
   /** Only for versioned stores: how long earlier versions are kept, in milliseconds. */

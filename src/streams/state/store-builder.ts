@@ -20,9 +20,18 @@ export class SettableStoreBuilder<S extends StateStore> implements StoreBuilder<
   #isCached = false;
   #isLogged = true;
   #logConfig: Readonly<{ [name: string]: string }> = {};
+  readonly place: StorePlace | undefined;
   readonly retentionMs?: () => number;
 
-  constructor(name: string, make: (settings: StoreSettings) => S, retentionMs?: number) {
+  constructor(
+    name: string,
+    make: (settings: StoreSettings) => S,
+    {
+      retentionMs,
+      place,
+    }: { readonly retentionMs?: number; readonly place?: StorePlace | undefined } = {},
+  ) {
+    this.place = place;
     this.#name = name;
     this.#make = make;
     if (retentionMs !== undefined) this.retentionMs = () => retentionMs;
@@ -78,6 +87,7 @@ export function keyValueStoreBuilder<K, V>(
   return new SettableStoreBuilder<KeyValueStore<K, V>>(
     name,
     (settings) => new LocalKeyValueStore({ ...settings, serdes, place, isTimestamped: false }),
+    { place },
   );
 }
 
@@ -95,6 +105,7 @@ export function timestampedKeyValueStoreBuilder<K, V>(
   return new SettableStoreBuilder<KeyValueStore<K, ValueAndTimestamp<V>>>(
     name,
     (settings) => new LocalKeyValueStore({ ...settings, serdes, place, isTimestamped: true }),
+    { place },
   );
 }
 

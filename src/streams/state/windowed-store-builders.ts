@@ -36,7 +36,7 @@ export function windowStoreBuilder<K, V>(
   return new SettableStoreBuilder<WindowStore<K, V>>(
     name,
     (settings) => new LocalWindowStore({ ...settings, ...own }),
-    retentionMs,
+    own,
   );
 }
 
@@ -54,7 +54,7 @@ export function timestampedWindowStoreBuilder<K, V>(
   return new SettableStoreBuilder<WindowStore<K, ValueAndTimestamp<V>>>(
     name,
     (settings) => new LocalWindowStore({ ...settings, ...own }),
-    times.retentionMs,
+    own,
   );
 }
 
@@ -72,6 +72,6 @@ export function sessionStoreBuilder<K, V>(
   return new SettableStoreBuilder<SessionStore<K, V>>(
     name,
     (settings) => new LocalSessionStore({ ...settings, ...own }),
-    retentionMs,
+    own,
   );
 }

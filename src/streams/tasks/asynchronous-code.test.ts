@@ -105,7 +105,7 @@ describe('in the test driver', () => {
   });
 
   test('pipeInput names its awaiting form', () => {
-    expect(() => new TextDriver((b) => input(b).peek(later)).pipe(['k', 'v'])).toThrow(
+    expect(() => new TextDriver((b) => input(b).mapValues(later)).pipe(['k', 'v'])).toThrow(
       'await pipeInputAsync',
     );
   });

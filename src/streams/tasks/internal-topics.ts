@@ -20,16 +20,16 @@ export function internalTopicsOf(
   partitionCounts: ReadonlyMap<string, number>,
 ): readonly NewTopic[] {
   const counts = countRepartitionTopics(plan, partitionCounts);
-  const overrides = topicOverrides(settings);
+  const defaults = topicDefaults(settings);
   const newTopic = (name: string, partitionCount: number, configs: TopicConfig): NewTopic => ({
     name,
     partitionCount,
     replicationFactor: settings.replicationFactor,
-    configs: { ...configs, ...overrides },
+    configs,
   });
   const repartitionTopics = [...plan.builder.repartitionTopics.keys()].map((topic) => {
     const name = plan.topicOnCluster(topic);
-    return newTopic(name, counts.get(name) ?? 1, repartitionConfig);
+    return newTopic(name, counts.get(name) ?? 1, { ...repartitionConfig, ...defaults });
   });
   const changelogTopics = plan.subTopologies.flatMap((own) => {
     const partitionCount = taskCountOf(own, counts);
@@ -37,7 +37,7 @@ export function internalTopicsOf(
       const store = plan.builder.stores.get(storeName)?.builder;
       const isSource = plan.builder.sourceTopicOfStore.has(storeName);
       if (store === undefined || isSource) return [];
-      const configs = { ...changelogConfig(store), ...store.logConfig() };
+      const configs = { ...changelogConfig(store, settings), ...store.logConfig() };
       return newTopic(topic, partitionCount, configs);
     });
   });
@@ -59,20 +59,28 @@ const repartitionConfig: TopicConfig = {
   'message.timestamp.type': 'CreateTime',
 };
 
-/** The changelog of a windowed or versioned store keeps records one day longer than the store does. */
-function changelogConfig(store: StoreBuilder<StateStore>): TopicConfig {
-  const plain = { 'cleanup.policy': 'compact', 'message.timestamp.type': 'CreateTime' };
+/**
+ * The changelog of a windowed or versioned store keeps records longer than the store does. As in Java, no `topic.`
+ * setting shortens that time.
+ */
+function changelogConfig(store: StoreBuilder<StateStore>, settings: StreamsSettings): TopicConfig {
   const historyMs = store.historyRetentionMs?.();
-  if (historyMs !== undefined)
-    return { ...plain, 'min.compaction.lag.ms': String(historyMs + dayMs) };
-  const retentionMs = store.retentionMs?.();
-  if (retentionMs === undefined) return plain;
-  const retention = String(retentionMs + dayMs);
-  return { ...plain, 'cleanup.policy': 'compact,delete', 'retention.ms': retention };
+  const retentionMs = historyMs === undefined ? store.retentionMs?.() : undefined;
+  const plus = (ms: number, moreMs: number) =>
+    String(Math.min(ms + moreMs, Number.MAX_SAFE_INTEGER));
+  return {
+    'cleanup.policy': retentionMs === undefined ? 'compact' : 'compact,delete',
+    'message.timestamp.type': 'CreateTime',
+    ...topicDefaults(settings),
+    ...(historyMs !== undefined && { 'min.compaction.lag.ms': plus(historyMs, dayMs) }),
+    ...(retentionMs !== undefined && {
+      'retention.ms': plus(retentionMs, settings.additionalRetentionMs),
+    }),
+  };
 }
 
-/** Configurations that start with `topic.` apply to all internal topics. */
-function topicOverrides(settings: StreamsSettings): TopicConfig {
+/** Settings that start with `topic.` are defaults for all internal topics. */
+function topicDefaults(settings: StreamsSettings): TopicConfig {
   const given = Object.entries(settingsWithPrefix(settings, 'topic.'));
   return Object.fromEntries(given.map(([name, value]) => [name, String(value)]));
 }

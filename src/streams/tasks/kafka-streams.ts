@@ -12,6 +12,7 @@ import { shutdowns } from './agenda.ts';
 import { ClientState, type StateListener, type StreamsState } from './client-state.ts';
 import { GlobalTables } from './global-tables.ts';
 import { InteractiveQueries, type RunningInstance } from './interactive-queries.ts';
+import { lockState, withTlsFiles } from './local-files.ts';
 import { type Metric, type MetricName, readingsOf, toMetrics } from './metrics.ts';
 import { countWaitingRecords, Pause } from './pause.ts';
 import { RepartitionPurger } from './repartition-purger.ts';
@@ -28,7 +29,7 @@ import {
 } from './streams-config.ts';
 import type { StreamsHost } from './streams-host.ts';
 import { StreamsMetadataState } from './streams-metadata.ts';
-import { adminProperties, globalProperties, threadClients } from './thread-clients.ts';
+import { adminProperties, freeSlot, globalProperties, threadClients } from './thread-clients.ts';
 import { prepareTopics } from './topic-manager.ts';
 import { TopicWatcher } from './topic-watcher.ts';
 import { unlessAborted } from './unless-aborted.ts';
@@ -51,7 +52,7 @@ const replaceBackoffMs = 100;
  */
 export class StreamsClient extends InteractiveQueries {
   readonly #topology: Topology;
-  readonly #settings: StreamsSettings;
+  #settings: StreamsSettings;
   readonly #host: StreamsHost;
   readonly #clientId: string;
   /** Of this instance's producers (Java's process id). */
@@ -85,8 +86,7 @@ export class StreamsClient extends InteractiveQueries {
     this.#topology = topology;
     this.#settings = readStreamsSettings(properties);
     warnOfUnknownSettings(properties, host.logger);
-    const { clientId, applicationId } = this.#settings;
-    const { stateDir } = this.#settings;
+    const { clientId, applicationId, stateDir } = this.#settings;
     if (stateDir !== undefined)
       this.#stateFolder = host.stateFolder?.(`${stateDir}/${applicationId}`);
     this.#processId = randomUuid(host.random);
@@ -241,6 +241,9 @@ export class StreamsClient extends InteractiveQueries {
   async #startThreads(): Promise<void> {
     const { signal } = this.#stopping;
     this.#state.set('REBALANCING');
+    const lock = lockState(this.#stateFolder, Topology.builderOf(this.#topology), this.#settings);
+    if (lock !== undefined) this.#held.push(lock);
+    this.#settings = await withTlsFiles(this.#host, this.#settings);
     const admin = Admin.create(this.#host, adminProperties(this.#clientId, this.#settings));
     this.#admin = admin;
     this.#held.push({ dispose: () => admin.close() });
@@ -306,6 +309,7 @@ export class StreamsClient extends InteractiveQueries {
     if (this.#metadata === undefined || this.#stopping.signal.aborted) return;
     this.#threadsStarted += 1;
     const thread: StreamThread = new StreamThread({
+      slot: freeSlot(this.#threads),
       name: `${this.#clientId}-StreamThread-${this.#threadsStarted}`,
       transactionalId: `${this.#settings.applicationId}-${this.#processId}-${this.#threadsStarted}`,
       host: this.#host,

@@ -72,8 +72,10 @@ describe('close', () => {
         async () => events.push(name),
       );
     }
+    standIn.once('SIGUSR2', () => events.push('own handler'));
+    standIn.emit('SIGUSR2');
     standIn.emit('SIGTERM');
-    await expect.poll(() => events).toEqual(['a', 'b', 143]);
+    await expect.poll(() => events).toEqual(['own handler', 'a', 'b', 143]);
   });
 });
 

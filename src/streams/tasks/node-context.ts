@@ -184,6 +184,14 @@ export class NodeContext implements EngineContext {
     return this.#task.streamTimeMs;
   }
 
+  get canWait(): boolean {
+    return this.#task.environment.canWait?.() ?? true;
+  }
+
+  get undefinedAs(): EngineContext['undefinedAs'] {
+    return this.#task.environment.settings.undefinedAs;
+  }
+
   get emittedMs(): Map<string, number> {
     return this.#task.emittedMs;
   }

@@ -21,6 +21,8 @@ const streamsNames = words(`
   windowstore.changelog.additional.retention.ms
 `);
 
+const ownNames = ['undefined.as'];
+
 /** The broker checks topic settings. Java's internal settings start with two underscores. */
 const unchecked = /^(topic\.|client\.tag\.|__)/;
 
@@ -28,7 +30,7 @@ const unchecked = /^(topic\.|client\.tag\.|__)/;
 export function warnOfUnknownSettings(properties: object, logger: Logger | undefined): void {
   for (const name of Object.keys(properties)) {
     const prefix = prefixes.find((each) => name.startsWith(each)) ?? '';
-    const known = prefix === '' ? [...streamsNames, ...clientNames] : clientNames;
+    const known = prefix === '' ? [...streamsNames, ...ownNames, ...clientNames] : clientNames;
     const own = name.slice(prefix.length);
     if (unchecked.test(name) || known.includes(own)) continue;
     const message = unknownSettingWarning(own, known, prefix);

@@ -27,6 +27,7 @@ const logSource = 'org.apache.kafka.streams.processor.internals.StreamThread';
  * StreamThread). It has its own consumer and producer. All threads share one event loop.
  */
 export class StreamThread {
+  readonly slot: number;
   readonly #options: ThreadOptions;
   readonly #clients: ThreadClients;
   readonly #consumer: Consumer;
@@ -66,10 +67,11 @@ export class StreamThread {
 
   /** Throws ConfigError. */
   constructor(options: ThreadOptions) {
-    const { name, host, settings, topics, transactionalId } = options;
+    const { name, host, settings, topics } = options;
     this.#options = options;
     this.#executor = new TaskExecutor(host);
-    this.#clients = threadClients(name, settings, transactionalId);
+    this.#clients = threadClients(name, settings, options);
+    this.slot = options.slot;
     this.#consumer = new Consumer(host, this.#clients.consumer, [
       taskAssignor(topics, options.metadata, settings.standbyReplicas),
     ]);

@@ -48,6 +48,8 @@ export interface StreamsProperties {
   /** A class, an object, or the name of a built-in class such as `LogAndContinueExceptionHandler`. */
   readonly 'default.deserialization.exception.handler'?: ClassOrObject<DeserializationExceptionHandler>;
   readonly 'default.production.exception.handler'?: ClassOrObject<ProductionExceptionHandler>;
+  /** What a stream's callback gets after an earlier one has returned `undefined`. `null` by default. Not in Java. */
+  readonly 'undefined.as'?: 'null' | 'undefined' | Text;
   readonly [name: string]: unknown;
 }
 
@@ -70,6 +72,10 @@ export interface StreamsSettings {
   readonly stateDir: string | undefined;
   readonly storePlace: StorePlace;
   readonly purgeIntervalMs: number;
+  /** How much longer than a windowed store its changelog keeps records. */
+  readonly additionalRetentionMs: number;
+  /** What a callback gets for an undefined key or value. Not set: null, with a warning. */
+  readonly undefinedAs: 'null' | 'undefined' | undefined;
   readonly pollMs: number;
   /** How often the instance looks for new topics and partitions. */
   readonly metadataMaxAgeMs: number;
@@ -117,6 +123,8 @@ export function readStreamsSettings(properties: StreamsProperties): StreamsSetti
     storePlace: readStorePlace(properties['default.dsl.store']),
     maxTaskIdleMs: read('max.task.idle.ms', 0, -1),
     purgeIntervalMs: read('repartition.purge.interval.ms', 30_000, 0),
+    additionalRetentionMs: read('windowstore.changelog.additional.retention.ms', 86_400_000, 0),
+    undefinedAs: readUndefinedAs(properties['undefined.as']),
     pollMs: read('poll.ms', 100, 0),
     metadataMaxAgeMs: readMetadataMaxAge(properties),
     standbyReplicas: read('num.standby.replicas', 0, 0),
@@ -149,6 +157,13 @@ function readStateDir(folder: unknown): string | undefined {
   if (typeof folder === 'string' && folder !== '') return folder;
   throw new ConfigError(
     `Invalid value ${String(folder)} for configuration state.dir: expected the path of a folder`,
+  );
+}
+
+function readUndefinedAs(given: unknown): StreamsSettings['undefinedAs'] {
+  if (given === undefined || given === 'null' || given === 'undefined') return given;
+  throw new ConfigError(
+    `Invalid value ${String(given)} for configuration undefined.as: expected the text 'null' or 'undefined'`,
   );
 }
 

@@ -1,4 +1,5 @@
 import type { Disposable } from '../../base/disposable.ts';
+import type { ClientProperties } from '../../client/connection/client-config.ts';
 import type { ClientPorts } from '../../client/connection/client-ports.ts';
 import type { StateFolder } from '../state/state-database.ts';
 
@@ -12,6 +13,8 @@ export interface StreamsHost extends ClientPorts {
   onShutdown(close: () => Promise<unknown>): Disposable;
   /** Opens the folder of an application's stores. Missing on hosts without a disk. */
   readonly stateFolder?: ((path: string) => StateFolder) | undefined;
+  /** Adds the contents of the key and trust stores that the settings name. Missing on hosts without TLS. */
+  readonly withStoreContents?: (properties: ClientProperties) => Promise<ClientProperties>;
   /** Reports an error that ended the application. */
   fail(error: unknown): void;
 }

@@ -34,6 +34,8 @@ export interface TaskEnvironment {
   readonly globalStores: ReadonlyMap<string, StateStore>;
   /** Writes a line to the program's standard output. */
   readonly print: (line: string) => void;
+  /** Only for the test driver, whose synchronous calls cannot wait for a promise. */
+  readonly canWait?: () => boolean;
   /** Only if the application has a `state.dir`. */
   readonly stateFolder?: StateFolder | undefined;
 }
@@ -129,9 +131,8 @@ export class TaskContext implements StateStoreContext {
     storeName: string,
     place = this.environment.settings.storePlace,
   ): KeyValueBytes | undefined {
-    // Without a changelog, nobody could tell which state belongs to the committed offsets.
     const isLogged = this.#changelogs.has(storeName);
-    return place === 'disk' && isLogged ? this.disk?.openStore(storeName) : undefined;
+    return place === 'disk' ? this.disk?.openStore(storeName, isLogged) : undefined;
   }
 
   logChange(storeName: string, { key, value, timestamp, headers = noHeaders }: StoreChange): void {

@@ -17,7 +17,8 @@ const changeBytesMax = 24_000_000;
 export class TaskDisk {
   readonly #database: StateDatabase;
   readonly #stores = new Map<string, DiskBytes>();
-
+  /** Stores without a changelog. Every commit writes them, because the disk has their only copy. */
+  readonly #unlogged = new Set<string>();
   readonly #clock: Clock;
   /** By store: the offset after the last restored record. */
   readonly #restored = new Map<string, number>();
@@ -27,7 +28,8 @@ export class TaskDisk {
     this.#database = database;
   }
 
-  openStore(name: string): DiskBytes {
+  openStore(name: string, isLogged = true): DiskBytes {
+    if (!isLogged) this.#unlogged.add(name);
     const bytes = new DiskBytes(this.#database, name);
     this.#stores.set(name, bytes);
     return bytes;
@@ -70,8 +72,11 @@ export class TaskDisk {
 
   /** Must be called after a commit. With `isLast`, writes even a few changes. */
   save(positionOf: (storeName: string) => number | undefined, isLast: boolean): void {
-    const stores = [...this.#stores];
-    if (!isLast && this.changeBytes < changeBytesKept) return;
+    const isDue = isLast || changeBytesKept <= this.changeBytes;
+    const stores = [...this.#stores].filter(
+      ([name, bytes]) => isDue || (this.#unlogged.has(name) && 0 < bytes.changeBytes),
+    );
+    if (stores.length === 0) return;
     const currentAtMs = this.#clock.nowMs();
     const updates = stores.map(([name, bytes]) => {
       // The producer's position is stale if another instance has had the task since.

@@ -30,18 +30,20 @@ export const prefixes = [
 export function threadClients(
   threadName: string,
   settings: StreamsSettings,
-  transactionalId = '',
+  { transactionalId = '', slot = 1 } = {},
 ): ThreadClients {
   const { properties, applicationId, isExactlyOnce } = settings;
   const given = (prefix: string) => propertiesWith(properties, prefix);
   const isolation: ClientProperties = isExactlyOnce ? { 'isolation.level': 'read_committed' } : {};
+  const consumer = { ...given(''), ...given('consumer.'), ...given('main.consumer.') };
+  // Threads with the same id would fence each other.
+  const instanceId = 1 < settings.threadCount ? consumer['group.instance.id'] : undefined;
   return {
     consumer: {
       'auto.offset.reset': 'earliest',
       'max.poll.records': '1000',
-      ...given(''),
-      ...given('consumer.'),
-      ...given('main.consumer.'),
+      ...consumer,
+      ...(instanceId && { 'group.instance.id': `${instanceId}-${slot}` }),
       'group.id': applicationId,
       'client.id': `${threadName}-consumer`,
       ...isolation,
@@ -70,6 +72,14 @@ export function threadClients(
       'allow.auto.create.topics': 'false',
     },
   };
+}
+
+/** Returns the lowest slot that no thread has. */
+export function freeSlot(threads: readonly { readonly slot: number }[]): number {
+  const taken = new Set(threads.map(({ slot }) => slot));
+  let slot = 1;
+  while (taken.has(slot)) slot += 1;
+  return slot;
 }
 
 /** The configuration of the consumer that fills the global tables. */

@@ -19,6 +19,8 @@ interface ThreadEvents {
 /** What a `StreamThread` gets from its instance. */
 export interface ThreadOptions {
   readonly name: string;
+  /** From 1 to `num.stream.threads`. A new thread takes the slot of the one that it replaces. */
+  readonly slot: number;
   /** The producer's transactional id. Only used with exactly-once. */
   readonly transactionalId: string;
   readonly host: StreamsHost;

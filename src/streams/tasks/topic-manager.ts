@@ -96,12 +96,14 @@ function changedTopology(unused: readonly string[], created: readonly NewTopic[]
 }
 
 /** Another instance may be creating the same topics. */
-async function createTopic(admin: Admin, topic: NewTopic): Promise<void> {
-  try {
-    await admin.createTopic(topic);
-  } catch (error) {
-    if (!(error instanceof BrokerError && error.code === 'TOPIC_ALREADY_EXISTS')) throw error;
-  }
+function createTopic(admin: Admin, topic: NewTopic): Promise<void> {
+  return admin.createTopic(topic).catch((cause: unknown) => {
+    if (!(cause instanceof BrokerError)) throw cause;
+    if (cause.code === 'TOPIC_ALREADY_EXISTS') return;
+    throw new BrokerError(cause.code, `Could not create topic ${topic.name}. ${cause.message}`, {
+      cause,
+    });
+  });
 }
 
 function wrongCount(

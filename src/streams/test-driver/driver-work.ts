@@ -7,6 +7,8 @@ export type Work = Generator<PromiseLike<unknown>, void, unknown>;
 /** Runs the calls of a test driver one after the other, with or without waiting. */
 export class DriverWork {
   hasFailed = false;
+  /** True while `runNow` runs. */
+  isSynchronous = false;
   /** Settles when all calls so far have ended. Rejects only with an error that no caller has got. */
   #last: Promise<void> = Promise.resolve();
   #openCalls = 0;
@@ -25,7 +27,12 @@ export class DriverWork {
 
   /** Throws StreamsException if the work needs a promise. */
   runNow(method: string, work: Work): void {
-    if (this.#openCalls === 0 && this.begin(work)) return;
+    this.isSynchronous = true;
+    try {
+      if (this.#openCalls === 0 && this.begin(work)) return;
+    } finally {
+      this.isSynchronous = false;
+    }
     throw new StreamsException(
       `${method} cannot wait for a promise of the topology. Write: await ${method}Async(…)`,
     );

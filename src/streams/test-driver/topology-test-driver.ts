@@ -69,6 +69,7 @@ export class TopologyTestDriver {
       cache: new ThreadCache(settings.cacheMaxBytes),
       globalStores: new Map<string, StateStore>(),
       print: () => {},
+      canWait: () => !this.#work.isSynchronous,
     };
     const create = (part: SubTopologyPlan, globalStores: ReadonlyMap<string, StateStore>) => {
       const own = { ...environment, globalStores };

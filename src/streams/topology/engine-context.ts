@@ -7,6 +7,10 @@ import type { Processor, ProcessorContext } from './processor.ts';
 /** Additional functions for the engine's own processors. */
 export interface EngineContext<KForward = unknown, VForward = unknown>
   extends ProcessorContext<KForward, VForward> {
+  /** False during a synchronous call of the test driver. */
+  readonly canWait: boolean;
+  /** The setting `undefined.as`. */
+  readonly undefinedAs: 'null' | 'undefined' | undefined;
   /** By store: windows that closed up to this time have been forwarded. Committed with the offsets. */
   readonly emittedMs: Map<string, number>;
   /** What the task's stores use. */

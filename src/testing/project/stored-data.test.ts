@@ -5,12 +5,15 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { parseTar } from 'nanotar';
 import { expect, onTestFinished, test } from 'vitest';
-import type { FileSystem } from '../../base/file-system.ts';
+import { type FileSystem, readFile } from '../../base/file-system.ts';
 import { kafkaConsoleProducer } from '../../cli/kafka-console-producer.ts';
 import { zookeeperShell } from '../../cli/zookeeper-shell.ts';
+import { openTables } from '../../monitor/store/schema.ts';
+import { SqliteDatabase } from '../../monitor/store/sqlite-database.ts';
 import { sqliteStateFolder } from '../../server/streams/sqlite-state.ts';
 import { Materialized } from '../../streams/public-api.ts';
-import { TestCluster } from '../cluster.ts';
+import { startTestCluster, TestCluster } from '../cluster.ts';
+import { installedFiles, TestEfak } from '../efak/efak.ts';
 import { StreamsCluster } from '../streams/streams-cluster.ts';
 import { ToolMachine } from '../tools/tool-run.ts';
 import { runCommand } from '../zookeeper/recorded-cluster.ts';
@@ -28,6 +31,84 @@ test.for(['a clean shutdown', 'a crash'])(
     await expectOrders(cluster);
   },
 );
+
+test.for(['a clean shutdown', 'a crash'])(
+  'a log directory of f787ccfa opens whole after %s',
+  async (end) => {
+    const cluster = await laterCluster({
+      'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+      'super.users': 'User:ANONYMOUS',
+    });
+    await unpack('logdir-f787ccfa', '.', cluster.files, '/data');
+    if (end === 'a crash') await cluster.files.remove('/data/.kafka_cleanshutdown');
+    await cluster.start();
+    const run = async (line: string) => (await runCommand(cluster, line)).replace(/ +/g, ' ');
+    const consume = async (args: string) =>
+      (await run(`kafka-console-consumer.sh --from-beginning --timeout-ms 3000 --topic ${args}`))
+        .trimEnd()
+        .split('\n');
+
+    expect(new Set(await consume('plain'))).toEqual(
+      new Set(Array.from({ length: 1_400 }, (_, index) => `record ${index}`)),
+    );
+    expect(await consume('txn')).toHaveLength(60);
+    expect(await consume('txn --isolation-level read_committed')).toHaveLength(30);
+    const lines = await consume('compacted --property print.key=true');
+    const newest = Object.fromEntries(lines.map((line) => line.split('\t')));
+    for (let key = 0; key < 10; key++) expect(newest[`k${key}`]).toBe('round 20');
+    expect(newest['gone'] ?? 'null').toBe('null');
+    for (const [line, ...parts] of [
+      ['kafka-topics.sh --describe --topic plain', 'max.message.bytes=77777', 'segment.bytes=8000'],
+      [
+        'kafka-consumer-groups.sh --describe --all-groups',
+        'readers plain 0 123 ',
+        'readers plain 1 123 ',
+        'in-txn plain 0 500 ',
+      ],
+      ['kafka-configs.sh --describe --entity-type users', "'alice' are SCRAM-SHA-256"],
+      ['kafka-configs.sh --describe --entity-type clients', 'producer_byte_rate=99999'],
+      [
+        'kafka-configs.sh --describe --entity-type brokers --entity-default',
+        'log.retention.ms=999999999',
+      ],
+      ['kafka-acls.sh --list --topic plain', 'User:alice, host=*, operation=READ'],
+      ['kafka-transactions.sh list', 'sample-tx', 'CompleteAbort'],
+    ] as const) {
+      const output = await run(line);
+      for (const part of parts) expect(output).toContain(part);
+    }
+  },
+);
+
+test('an EFAK database of f787ccfa keeps its users, rules, audit and history', async () => {
+  const cluster = await startTestCluster();
+  const files = await installedFiles(cluster);
+  await unpack('efak-f787ccfa', '', files, '/ke');
+  const wasm = await readFile(files, '/ke/libs/sqlite.wasm');
+  const database = await SqliteDatabase.open(files, '/ke/db/ke.db', wasm);
+  const points = (await database.run('select * from ke_points', [])).rows;
+  const db = await openTables(database);
+  expect(points.length).toBeGreaterThanOrEqual(14);
+  expect(await db.selectFrom('ke_points').selectAll().execute()).toMatchObject(points);
+  expect(await db.selectFrom('ke_audit').selectAll().execute()).toHaveLength(7);
+
+  const efak = await TestEfak.start(cluster, { files });
+  expect((await efak.logIn('dora', 'first-pass')).status).toBe(200);
+  expect((await efak.logIn('admin', 'long-enough')).status).toBe(200);
+  expect(await efak.json('GET', '/api/alerts')).toMatchObject({
+    rules: [
+      { kind: 'group-lag', target: 'readers', threshold: 1000, isFiring: true },
+      {
+        isSilent: true,
+        isSigned: true,
+        forSeconds: 30,
+        template: expect.stringContaining('告警 {text}'),
+      },
+    ],
+    events: [{ message: '[PROBLEM] group-lag [ c, readers ]: current(1154), limit(1000)' }],
+  });
+  await efak.stop();
+});
 
 test('an ensemble of 999e0cc and its broker keep znodes, topics and offsets', async () => {
   const cluster = await laterCluster(zooKeeperMode);
@@ -111,9 +192,9 @@ function entriesOf(sample: string, folder: string) {
     .map((entry) => ({ ...entry, path: entry.name.slice(folder.length).replace(/^\/?/, '/') }));
 }
 
-async function unpack(sample: string, folder: string, files: FileSystem) {
+async function unpack(sample: string, folder: string, files: FileSystem, into = '') {
   for (const { path, type, data } of entriesOf(sample, folder)) {
-    if (type === 'directory') await files.makeDirectory(path);
-    else files.create(path).write(0, data ? [data] : []);
+    if (type === 'directory') await files.makeDirectory(into + path);
+    else files.create(into + path).write(0, data ? [data] : []);
   }
 }

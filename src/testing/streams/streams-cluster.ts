@@ -5,6 +5,7 @@ import { Producer } from '../../client/producer/producer.ts';
 import { StreamsClient } from '../../streams/tasks/kafka-streams.ts';
 import type { StreamsProperties } from '../../streams/tasks/streams-config.ts';
 import type { StreamsHost } from '../../streams/tasks/streams-host.ts';
+import type { Topology } from '../../streams/topology/topology.ts';
 import { startTestCluster, type TestCluster } from '../cluster.ts';
 import { type Program, type Row, text, textSerdes, topologyOf } from './text-driver.ts';
 
@@ -41,7 +42,10 @@ export class StreamsCluster {
     );
   }
 
-  instance(program: Program, properties: Partial<StreamsProperties> = {}): StreamsClient {
+  instance(
+    program: Program | Topology,
+    properties: Partial<StreamsProperties> = {},
+  ): StreamsClient {
     const number = ++this.#instanceCount;
     const host: StreamsHost = {
       ...this.cluster.client(`app${number}`, number),
@@ -58,7 +62,8 @@ export class StreamsCluster {
       ...bootstrap,
       ...textSerdes,
     };
-    return new StreamsClient(host, topologyOf(program, properties), { ...defaults, ...properties });
+    const topology = typeof program === 'function' ? topologyOf(program, properties) : program;
+    return new StreamsClient(host, topology, { ...defaults, ...properties });
   }
 
   /** Starts an instance and waits for the end of its first rebalance. */

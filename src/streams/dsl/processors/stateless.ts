@@ -1,6 +1,7 @@
 import { type Awaitable, isPromise } from '../../records/promises.ts';
-import type { KeyValue, Record } from '../../records/record.ts';
+import { type KeyValue, Record } from '../../records/record.ts';
 import { describeValue } from '../../records/serde.ts';
+import { warnOnce } from '../../records/warn-once.ts';
 import type { EngineContext } from '../../topology/engine-context.ts';
 import type { Processor, ProcessorContext } from '../../topology/processor.ts';
 import type { Many } from '../callback-types.ts';
@@ -32,6 +33,21 @@ class StatelessProcessor implements AnyProcessor {
 
 type Callback<K, V, R> = (key: K, value: V) => Awaitable<R>;
 
+/** Calls the program with a record's key and value. `undefined.as` decides what it gets for undefined. */
+export function callWith<K, V, R>(
+  callback: (key: K, value: V) => R,
+  record: Record<K, V>,
+  context: EngineContext,
+): R {
+  const given = Record.withUndefined(record);
+  if (given !== undefined && context.undefinedAs === 'undefined') return callback(...given);
+  if (given !== undefined && context.undefinedAs === undefined) warnOnce(undefinedWarning);
+  return callback(record.key(), record.value());
+}
+
+const undefinedWarning =
+  "A Streams callback returned undefined, and the next one gets null. If that one compares with undefined, set 'undefined.as': 'undefined'. To keep null without this warning, set 'undefined.as': 'null'.";
+
 /** Creates a processor that calls the program and passes the result to `finish`. Awaits a promise. */
 function callingProcessor<K, V, R>(
   callback: Callback<K, V, R>,
@@ -41,7 +57,7 @@ function callingProcessor<K, V, R>(
   const finishLater = (result: PromiseLike<R>, record: Record<K, V>, context: EngineContext) =>
     context.waitFor(result, (value) => finish(value, record, context));
   return statelessProcessor<K, V>((record, context) => {
-    const result = callback(record.key(), record.value());
+    const result = callWith(callback, record, context);
     if (isPromise(result)) finishLater(result, record, context);
     else finish(result, record, context);
   });
@@ -126,11 +142,28 @@ function forwardEach<T>(
 }
 
 export function foreachProcessor<K, V>(action: Callback<K, V, unknown>): () => AnyProcessor {
-  return callingProcessor(action, () => {});
+  return actingProcessor(action, () => {});
 }
 
 export function peekProcessor<K, V>(action: Callback<K, V, unknown>): () => AnyProcessor {
-  return callingProcessor(action, (_result, record, context) => context.forward(record));
+  return actingProcessor(action, (record, context) => context.forward(record));
+}
+
+/** Creates a processor that calls the program only for the effect. */
+function actingProcessor<K, V>(
+  action: Callback<K, V, unknown>,
+  finish: Handle<K, V>,
+): () => AnyProcessor {
+  const finishLater = (
+    result: PromiseLike<unknown>,
+    record: Record<K, V>,
+    context: EngineContext,
+  ) => context.waitFor(result, () => finish(record, context));
+  return statelessProcessor<K, V>((record, context) => {
+    const result = callWith(action, record, context);
+    if (isPromise(result) && context.canWait) finishLater(result, record, context);
+    else finish(record, context);
+  });
 }
 
 export function printProcessor<K, V>(format: (key: K, value: V) => string): () => AnyProcessor {

@@ -83,12 +83,13 @@ function* describeCalls(name: string, type: ts.Type): Generator<string> {
   for (const signature of [...type.getCallSignatures(), ...type.getConstructSignatures()]) {
     const node: ts.SignatureDeclaration | undefined = signature.getDeclaration();
     if (node === undefined || !isPublic(node)) continue;
-    for (const [index, parameter] of node.parameters.entries()) {
+    const parameters = node.parameters.filter(({ name }) => name.getText() !== 'this');
+    for (const [index, parameter] of parameters.entries()) {
       if (parameter.questionToken ?? parameter.initializer ?? parameter.dotDotDotToken)
         yield `${name} takes ${index}`;
       yield* typed(`${name} argument ${index + 1}`, parameter.type);
     }
-    yield `${name} takes ${node.parameters.length}`;
+    yield `${name} takes ${parameters.length}`;
     if (node.type) yield* typed(`${name} returns`, node.type);
   }
 }
