@@ -2,7 +2,10 @@ import type { Disposable } from '../../../base/disposable.ts';
 import type { SocketAddress } from '../../../base/network.ts';
 import type { ApiCall } from '../../../client/connection/api-calls.ts';
 import { BrokerConnection } from '../../../client/connection/broker-connection.ts';
-import { DisconnectedError } from '../../../client/connection/client-errors.ts';
+import {
+  DisconnectedError,
+  SslAuthenticationError,
+} from '../../../client/connection/client-errors.ts';
 import type { ClientPorts } from '../../../client/connection/client-ports.ts';
 import {
   type ConnectionSecurity,
@@ -88,7 +91,10 @@ export class NodeChannel implements Disposable {
     this.#retryAtMs = nowMs + reconnectBackoffMs;
     const setupTimeoutMs = Math.min(requestTimeoutMs, setupTimeoutMsMax);
     const options = { address: target, clientId, requestTimeoutMs, setupTimeoutMs, security };
-    const connection = await BrokerConnection.open(this.#ports, options);
+    const connection = await BrokerConnection.open(this.#ports, options).catch((error: unknown) => {
+      // A node retries a failed handshake like any network error, because its peer may get a new certificate.
+      throw error instanceof SslAuthenticationError ? error.cause : error;
+    });
     if (this.#isDisposed) {
       connection.dispose();
       throw new DisconnectedError('the channel is closed');
