@@ -1,5 +1,7 @@
 // The measurements of `lessons:check -- --layout`.
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { root } from '../lib.mjs';
 
 const windows = [
   { width: 1366, height: 650 },
@@ -10,18 +12,20 @@ const looksMax = 40;
 
 /**
  * Goes to each step as a link to it does, and yields a proof that its panes are in view and large
- * enough. Call it after the lesson, when its programs run.
+ * enough. Saves a picture of each in `build/screenshots/`. Call it after the lesson, when its programs run.
  * @param {import('playwright-core').Page} page
- * @param {{ steps: readonly { id: string }[] }} lesson
+ * @param {{ id: string, lang: string, steps: readonly { id: string }[] }} lesson
  */
-export async function* measureSteps(page, { steps }) {
+export async function* measureSteps(page, { id: lessonId, lang, steps }) {
   for (const size of windows) {
     await page.setViewportSize(size);
-    for (const { id } of steps) {
+    for (const [at, { id }] of steps.entries()) {
       await page.evaluate(
         `document.getElementById('${id}').scrollIntoView({ behavior: 'instant' })`,
       );
       yield { name: `${id} at ${size.width} × ${size.height}`, problem: await settled(page, id) };
+      const name = `${lang}-${size.width}-${at + 1}-${id}.png`;
+      await page.screenshot({ path: join(root, 'build', 'screenshots', lessonId, name) });
     }
   }
 }
