@@ -1,51 +1,47 @@
 const blocks = 'h1, h2, h3, p, li, dt, dd, tr, pre, figure, .command';
+/** These are folded, stay in place, or come and go with the lab. */
+const unsteady = 'details:not([open]), .lesson-contents, .step-goals, lesson-step[data-current]';
 /** The reader is done with a block of which no more than this is left in view. */
 const sliverMax = 24;
 
-let clicked: Element | undefined;
-document.addEventListener(
-  'click',
-  ({ target }) => {
+let clicked: Element | null = null;
+
+/** Lets `keepingPlace` know what the reader has just clicked in the text. */
+export function watchClicks(): void {
+  const remember = ({ target }: Event) => {
     clicked =
-      (target instanceof Element &&
-        target.closest('main .command, main p, main lab-file, lesson-step')) ||
-      undefined;
-    setTimeout(() => {
-      clicked = undefined;
-    }, 1000);
-  },
-  true,
-);
+      target instanceof Element ? target.closest('.command, main p, lab-file, lesson-step') : null;
+  };
+  const forget = () => {
+    clicked = null;
+  };
+  document.addEventListener('click', remember, true);
+  for (const type of ['wheel', 'touchmove', 'keydown', 'pointerdown'])
+    addEventListener(type, forget, { capture: true, passive: true });
+}
 
 /**
  * Runs a change that wraps the text anew, and scrolls so that the reader's place stays where it is. That place is what
  * they have just clicked, or else the first block in view.
  */
 export function keepingPlace(change: () => void): void {
-  const bar = document.querySelector('.site-bar')?.getBoundingClientRect().bottom ?? 0;
+  const bar = Math.max(0, document.querySelector('.site-bar')?.getBoundingClientRect().bottom ?? 0);
   const isInView = (block: Element) => {
     const { top, bottom } = block.getBoundingClientRect();
-    return (
-      bar + sliverMax < bottom &&
-      top < innerHeight &&
-      !block.closest('.lesson-contents, [data-current]')
-    );
+    return bar + sliverMax < bottom && top < innerHeight && !block.closest(unsteady);
   };
   const all = [...(document.querySelector('main')?.querySelectorAll(blocks) ?? [])];
-  const anchor = [...(clicked ? [clicked] : []), ...all].find(
-    (block) => isInView(block) && !block.closest('.step-goals'),
-  );
+  const anchor = [...(clicked ? [clicked] : []), ...all].find(isInView);
   const before = anchor?.getBoundingClientRect();
-  const isAtTop = scrollY === 0 && anchor !== clicked;
+  const isClicked = anchor === clicked;
+  const isAtTop = scrollY === 0 && !isClicked;
   change();
   if (anchor === undefined || before === undefined || isAtTop) return;
   const after = anchor.getBoundingClientRect();
-  // Of a block that is partly above the window, the same part stays above.
-  const above = Math.max(0, bar - before.top) / before.height;
-  const shift = after.top + above * after.height - (before.top + above * before.height);
-  // A command's buttons are at its end, and stay under the pointer.
-  const isCommand = anchor === clicked && anchor.matches('.command');
-  scrollBy({ top: isCommand ? after.bottom - before.bottom : shift, behavior: 'instant' });
+  // A clicked block has its buttons at its end. Of any other, the part above the window stays above.
+  const part = isClicked ? 1 : Math.max(0, bar - before.top) / before.height;
+  const top = after.top + part * after.height - (before.top + part * before.height);
+  scrollBy({ top, behavior: 'instant' });
   // A sheet must not cover what was clicked.
-  if (anchor === clicked) anchor.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  if (isClicked) anchor.scrollIntoView({ block: 'nearest', behavior: 'instant' });
 }

@@ -1,5 +1,5 @@
 import { fill } from '../../ui/translate.ts';
-import { keepingPlace } from './keep-place.ts';
+import { keepingPlace, watchClicks } from './keep-place.ts';
 import type { LabHandle } from './lab-handle.ts';
 import { closeLab, followHistory, isSheet, openLab } from './lab-view.ts';
 import type { LessonContext } from './lesson-context.ts';
@@ -19,6 +19,7 @@ export function connectPanel(lab: LabHandle, { text }: LessonContext): void {
   });
   panel.querySelector('[data-action="close"]')?.addEventListener('click', closeLab);
   followHistory();
+  watchClicks();
   document.addEventListener('lab:starting', () => {
     keepingPlace(() => {
       document.documentElement.classList.add('has-lab');

@@ -73,9 +73,10 @@ export class LabPanes {
     this.workbench.clear();
   }
 
-  /** Resolves when a change of the step is done, so that it covers no pane that is revealed next. */
+  /** Resolves when a change of the step is done, so that it covers no pane that is revealed next, and the panes may move. */
   async settled(): Promise<void> {
     await this.#showing;
+    await this.workbench.untilStill();
   }
 
   /** The terminals of the current step. They need no further code, so they can be shown at once. */

@@ -123,13 +123,12 @@ export class TerminalView {
     return this.#terminal.hasSelection();
   }
 
-  /** Runs a shell on a machine until it ends. Returns its exit code. */
+  /** Runs a shell on a machine until it ends. Call `shell.begin()` first. Returns its exit code. */
   async runShell(sandbox: Sandbox, machine: string): Promise<number> {
     const { place } = this.shell;
     // New machines may lack the directory.
     if (place.folder !== '' && !(await isDirectory(sandbox, machine, place.folder)))
       this.shell.place = { ...place, folder: '', setup: [] };
-    this.shell.begin();
     const code = await this.run(sandbox, { machine, command: ['bash', '-l'] });
     this.shell.end();
     return code;

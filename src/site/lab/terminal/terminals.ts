@@ -210,15 +210,17 @@ export class Terminals implements LabTerminals {
       this.#options.workbench.fitHeights();
       this.#options.onCommand(view.shell.command);
     });
-    view.onRestart = () => void this.#runShell(view, machine);
-    // The pane gets its size first, so that the shell draws its prompt once.
-    view.shell.begin();
-    queueMicrotask(view.onRestart);
+    view.onRestart = () => {
+      if (view.shell.state === 'ended') void this.#runShell(view, machine);
+    };
+    view.onRestart();
     return view;
   }
 
   async #runShell(view: TerminalView, machine: string): Promise<void> {
     const sandbox = this.#sandbox;
+    view.shell.begin();
+    // Even without a wait, the pane gets its size first, so that the shell draws its prompt once.
     await this.#prepared;
     if (sandbox === undefined || this.#sandbox !== sandbox) return;
     const code = await view.runShell(sandbox, machine);
