@@ -1,4 +1,4 @@
-import { terminalId } from '../../course/panes.ts';
+import { terminalOf } from './terminal-of.ts';
 import type { OutputMark } from '../lab/running-lab.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
@@ -20,10 +20,6 @@ export function connectMarks(lab: LabHandle, context: LessonContext): void {
 export function marksOf(command: HTMLElement): readonly OutputMark[] {
   const marks = document.querySelectorAll<HTMLElement>('[data-output]:not([data-terminal-id])');
   return [...marks].filter((mark) => lastBefore(mark, 'lab-command') === command).map(toOutputMark);
-}
-
-export function terminalOf({ dataset }: HTMLElement): string {
-  return terminalId({ machine: dataset['machine'] ?? '', number: Number(dataset['terminal']) });
 }
 
 /** Returns the elements with a selector that come before another in the text. */

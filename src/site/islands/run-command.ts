@@ -4,7 +4,8 @@ import { isSetupLine } from '../lab/terminal/shell-place.ts';
 import type { LabHandle } from './lab-handle.ts';
 import { isLabOpen, isSheet } from './lab-view.ts';
 import type { LessonContext } from './lesson-context.ts';
-import { allBefore, marksOf, terminalOf } from './marks.ts';
+import { allBefore, marksOf } from './marks.ts';
+import { terminalOf } from './terminal-of.ts';
 
 interface CommandRun {
   readonly lab: LabHandle;

@@ -1,5 +1,5 @@
 import { watchCurrentStep } from '../../islands/current-step.ts';
-import { terminalOf } from '../../islands/marks.ts';
+import { terminalOf } from '../../islands/terminal-of.ts';
 import type { UsedByText } from './step-panes.ts';
 
 /** A reader who scrolls through several steps does not see the panes of each. */

@@ -24,7 +24,8 @@ export interface Metrics {
 export const gap = 6;
 export const unused: Use = { recent: [], running: [], producers: [], consumers: [] };
 
-const terminalPadding = 9;
+/** 8 px of padding. dockview's rounding can take another two. */
+const terminalPadding = 11;
 /** Twelve lines. */
 const editorHeight = 222;
 const drawingHeight = 170;
