@@ -165,7 +165,7 @@ test('exported progress and files arrive in another browser, and a damaged file 
   await choose(page, exported);
   await page.getByText('Passed steps in this browser: 1. Edited files: 1.').waitFor();
   await page.goto(site.insecureOrigin + lesson);
-  await page.locator('[data-step-link="broker"][data-passed]').waitFor();
+  await page.locator('[data-step-link="broker"][data-passed]').waitFor({ state: 'attached' });
   expect(await page.evaluate("lab.exec('cat 笔记.txt')")).toMatchObject({ stdout: '第一次压测' });
   await context.close();
 });

@@ -1,7 +1,7 @@
-import { terminalOf } from './terminal-of.ts';
 import type { OutputMark } from '../lab/running-lab.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { terminalOf } from './terminal-of.ts';
 
 /** Connects the links of `<Mark>`. A click highlights a line in a terminal or in the editor. */
 export function connectMarks(lab: LabHandle, context: LessonContext): void {
