@@ -83,11 +83,9 @@ test('a lesson shows its ticks in the header and at its end, and leads to the ot
     'open',
     'open',
   ]);
-  await page
-    .getByRole('link', { name: /^Step 3: / })
-    .first()
-    .click();
-  await page.locator('[data-step-link="first-run"][aria-current]').waitFor();
+  const inOutline = page.locator('.step-list').getByRole('link', { name: 'Write a million' });
+  await inOutline.click();
+  await inOutline.and(page.locator('[aria-current]')).waitFor();
   expect(await page.locator('[rel=prev]').getAttribute('href')).toMatch(/^\/en\/00-start\//);
   expect(await page.locator('[rel=next]').getAttribute('href')).toContain('02-what-changes-it');
 
