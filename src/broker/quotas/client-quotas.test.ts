@@ -26,9 +26,9 @@ async function clusterWith(
   return cluster;
 }
 
-function adminOf(cluster: TestCluster, clientId: string): Admin {
+function adminOf(cluster: TestCluster, clientId: string, more = {}): Admin {
   const properties = { 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId };
-  return Admin.create(cluster.client(clientId), properties);
+  return Admin.create(cluster.client(clientId), { ...properties, ...more });
 }
 
 /** Produces without pause to the topic with the client's name, until `bytesMax` are sent. */
@@ -117,7 +117,9 @@ test('a client that changes too many partitions is refused until its quota allow
   const cluster = await clusterWith('controller_mutation_rate', 1);
   /** Uses a new connection, because the old one may be muted. */
   const create = async (clientId: string, name: string) => {
-    const admin = adminOf(cluster, clientId);
+    // With more time, the admin would wait for its quota and retry, as Java's does.
+    const impatient = { 'request.timeout.ms': '1000', 'default.api.timeout.ms': '1000' };
+    const admin = adminOf(cluster, clientId, impatient);
     const topic = { name, partitionCount: 15, replicationFactor: 1, configs: {} };
     await cluster.run(admin.createTopic(topic)).finally(() => admin.close());
   };
