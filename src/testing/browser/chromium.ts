@@ -28,6 +28,29 @@ export function chromiumPath(): string {
   return found.path;
 }
 
+const disabledFeatures = [
+  // Each new window would preload the address bar's popups, which costs two seconds of CPU.
+  'PreloadTopChromeWebUI',
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  // Chromium reads only the last such list, so this one repeats Playwright's.
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'TcpPortRandomizationWin',
+  'ThirdPartyStoragePartitioning',
+];
+
 function optionsWith(extraArgs: readonly string[]) {
   return {
     executablePath: chromiumPath(),
@@ -39,6 +62,7 @@ function optionsWith(extraArgs: readonly string[]) {
       '--disable-background-networking',
       '--disable-component-update',
       '--disable-sync',
+      `--disable-features=${disabledFeatures.join(',')}`,
       // A name that is not localhost, for pages on plain http.
       '--host-resolver-rules=MAP lab.test 127.0.0.1',
       ...extraArgs,
