@@ -7,7 +7,6 @@ import { fromBase64, toBase64 } from '../base64.ts';
 export interface ScramMechanism {
   readonly name: string;
   readonly type: number;
-  readonly hash: typeof sha256 | typeof sha512;
   /** The fewest iterations that Kafka accepts. */
   readonly minIterations: number;
 }
@@ -18,8 +17,8 @@ export const scramIterationsMax = 16_384;
 export const scramIterationsDefault = 4_096;
 
 export const scramMechanisms: readonly ScramMechanism[] = [
-  { name: 'SCRAM-SHA-256', type: 1, hash: sha256, minIterations: 4_096 },
-  { name: 'SCRAM-SHA-512', type: 2, hash: sha512, minIterations: 4_096 },
+  { name: 'SCRAM-SHA-256', type: 1, minIterations: 4_096 },
+  { name: 'SCRAM-SHA-512', type: 2, minIterations: 4_096 },
 ];
 
 export function scramMechanismOf(nameOrType: string | number): ScramMechanism | undefined {
@@ -36,18 +35,20 @@ export interface ScramCredential {
 
 /** Returns the PBKDF2 hash of a password. Takes some milliseconds. Like Kafka, does not apply SASLprep. */
 export function saltPassword(
-  { hash }: ScramMechanism,
+  mechanism: ScramMechanism,
   password: string,
   { salt, iterations }: Pick<ScramCredential, 'salt' | 'iterations'>,
 ): Uint8Array {
+  const hash = hashOf(mechanism);
   return pbkdf2(hash, encoder.encode(password), salt, { c: iterations, dkLen: hash.outputLen });
 }
 
 export function scramCredential(
-  { hash }: ScramMechanism,
+  mechanism: ScramMechanism,
   saltedPassword: Uint8Array,
   { salt, iterations }: Pick<ScramCredential, 'salt' | 'iterations'>,
 ): ScramCredential {
+  const hash = hashOf(mechanism);
   const storedKey = hash(hmac(hash, saltedPassword, encoder.encode('Client Key')));
   const serverKey = hmac(hash, saltedPassword, encoder.encode('Server Key'));
   return { salt, iterations, storedKey, serverKey };
@@ -55,19 +56,21 @@ export function scramCredential(
 
 /** Returns what the client sends to prove that it knows the password. */
 export function clientProof(
-  { hash }: ScramMechanism,
+  mechanism: ScramMechanism,
   saltedPassword: Uint8Array,
   authMessage: string,
 ): Uint8Array {
+  const hash = hashOf(mechanism);
   const clientKey = hmac(hash, saltedPassword, encoder.encode('Client Key'));
   return xor(clientKey, hmac(hash, hash(clientKey), encoder.encode(authMessage)));
 }
 
 export function isValidProof(
-  { hash }: ScramMechanism,
+  mechanism: ScramMechanism,
   { storedKey }: ScramCredential,
   { proof, authMessage }: { readonly proof: Uint8Array; readonly authMessage: string },
 ): boolean {
+  const hash = hashOf(mechanism);
   if (proof.byteLength !== hash.outputLen) return false;
   const clientKey = xor(proof, hmac(hash, storedKey, encoder.encode(authMessage)));
   return isSameSecret(hash(clientKey), storedKey);
@@ -75,10 +78,11 @@ export function isValidProof(
 
 /** Returns what the server sends to prove that it knows the user's credential. */
 export function serverSignature(
-  { hash }: ScramMechanism,
+  mechanism: ScramMechanism,
   serverKey: Uint8Array,
   authMessage: string,
 ): Uint8Array {
+  const hash = hashOf(mechanism);
   return hmac(hash, serverKey, encoder.encode(authMessage));
 }
 
@@ -106,6 +110,11 @@ export function fromSaslName(saslName: string): string | undefined {
 }
 
 export { fromBase64, toBase64 };
+
+/** Not a field of the mechanism, because the package's public types must not name the library. */
+function hashOf({ name }: ScramMechanism): typeof sha256 | typeof sha512 {
+  return name === 'SCRAM-SHA-256' ? sha256 : sha512;
+}
 
 function xor(left: Uint8Array, right: Uint8Array): Uint8Array {
   return left.map((byte, index) => byte ^ (right[index] ?? 0));
