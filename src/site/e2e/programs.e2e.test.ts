@@ -130,7 +130,7 @@ describe('a program in the editor, with the network off', () => {
     await page.getByText('0 added, 1 removed').waitFor();
     expect(await page.locator('.diff-removed').textContent()).toBe('// edited\n');
     expect(await exec(`head -n 1 ${wordCount}`)).toMatch(/^import/);
-    await page.getByRole('button', { name: 'Keep' }).press('Enter');
+    await page.getByRole('button', { name: 'Keep', exact: true }).press('Enter');
     await page.locator('.diff-removed').waitFor({ state: 'detached' });
 
     // Show me works whatever the learner has typed, and Undo restores the unsaved text.

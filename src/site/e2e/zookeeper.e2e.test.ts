@@ -46,8 +46,11 @@ test('the lesson works with the network off, and the panel follows both clusters
   const opened = await openOffline('/en/03-kraft/01-from-zookeeper/');
   const { page } = opened;
   const row = (text: RegExp) => page.locator('.pane tr').filter({ hasText: text }).first();
+  // While a terminal is in use, the pane is one row high.
+  const openCluster = () => page.getByRole('tab', { name: 'Cluster' }).click();
   await page.evaluate('lab.showPane("cluster")');
   await solve(opened, 'ensemble', 'brokers', 'topic');
+  await openCluster();
   await page.getByText(/Broker \d is the controller, epoch/).waitFor();
   await row(/:2181leader/).waitFor();
   await row(/0x\w+.*\/controller \/brokers\/ids\/\d/).waitFor();
@@ -55,8 +58,10 @@ test('the lesson works with the network off, and the panel follows both clusters
   await reportLoad(opened, '3 ZooKeeper servers, 3 brokers and the panel');
   expect(await problemsOf(page)).toEqual([]);
   await solve(opened, 'failover');
+  await openCluster();
   await page.locator('[data-measured-ms]').waitFor();
   await solve(opened, 'kraft', 'compare', 'task');
+  await openCluster();
   await page.getByText(/Node \d leads the quorum/).waitFor();
   await page.locator('.zookeeper-tables').waitFor({ state: 'hidden' });
   await opened.context.close();
