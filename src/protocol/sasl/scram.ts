@@ -7,6 +7,7 @@ import { fromBase64, toBase64 } from '../base64.ts';
 export interface ScramMechanism {
   readonly name: string;
   readonly type: number;
+  readonly hash: { (message: Uint8Array): Uint8Array; readonly outputLen: number };
   /** The fewest iterations that Kafka accepts. */
   readonly minIterations: number;
 }
@@ -17,8 +18,8 @@ export const scramIterationsMax = 16_384;
 export const scramIterationsDefault = 4_096;
 
 export const scramMechanisms: readonly ScramMechanism[] = [
-  { name: 'SCRAM-SHA-256', type: 1, minIterations: 4_096 },
-  { name: 'SCRAM-SHA-512', type: 2, minIterations: 4_096 },
+  { name: 'SCRAM-SHA-256', type: 1, hash: sha256, minIterations: 4_096 },
+  { name: 'SCRAM-SHA-512', type: 2, hash: sha512, minIterations: 4_096 },
 ];
 
 export function scramMechanismOf(nameOrType: string | number): ScramMechanism | undefined {
@@ -111,9 +112,9 @@ export function fromSaslName(saslName: string): string | undefined {
 
 export { fromBase64, toBase64 };
 
-/** Not a field of the mechanism, because the package's public types must not name the library. */
-function hashOf({ name }: ScramMechanism): typeof sha256 | typeof sha512 {
-  return name === 'SCRAM-SHA-256' ? sha256 : sha512;
+/** Restores the library's type, which the package's public types must not name. */
+function hashOf({ hash }: ScramMechanism): typeof sha256 {
+  return hash as typeof sha256;
 }
 
 function xor(left: Uint8Array, right: Uint8Array): Uint8Array {
