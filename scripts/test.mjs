@@ -3,7 +3,7 @@
 // stop the others. The last line has the totals. With `--no-skips`, a skipped test fails its suite.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import {
   buildSandboxesIfNeeded,
   buildSiteIfNeeded,
@@ -13,7 +13,7 @@ import {
   root,
 } from './lib.mjs';
 
-/** @typedef {{ isOk: boolean, passed?: number, failed?: number, skipped?: number }} Outcome */
+/** @typedef {{ isOk: boolean, passed?: number, failed?: number, skipped?: number, failures?: string[] }} Outcome */
 
 const lessonsCheck = 'scripts/lessons/lessons-check.mjs';
 /** A lesson mostly waits, so three share two cores. */
@@ -128,7 +128,17 @@ function vitest(...projects) {
   const skipped = report.numPendingTests + report.numTodoTests;
   const hasSkips = 0 < skipped && process.argv.includes('--no-skips');
   const { numPassedTests: passed, numFailedTests: failed } = report;
-  return { isOk: isOk && !hasSkips, passed, failed, skipped };
+  const failures = report.testResults.flatMap(failuresOf);
+  return { isOk: isOk && !hasSkips, passed, failed, skipped, failures };
+}
+
+/** One line for each failed test, or for the file if it has failed outside its tests. */
+function failuresOf({ name, status, message, assertionResults }) {
+  const line = (title, reason = '') =>
+    `${basename(name)} > ${title.slice(0, 50)}: ${reason.split('\n')[0].slice(0, 90)}`;
+  const failed = assertionResults.filter((test) => test.status === 'failed');
+  if (status === 'failed' && failed.length === 0) return [line('setup', message)];
+  return failed.map(({ title, failureMessages }) => line(title, failureMessages[0]));
 }
 
 function readReport(path) {
@@ -146,7 +156,8 @@ function printSlowest(files) {
 }
 
 function printSummary() {
-  console.log(`\n${results.map(({ line }) => line).join('\n')}`);
+  const lines = results.map(({ line, failures = [] }) => [line, ...failures].join('\n     '));
+  console.log(`\n${lines.join('\n')}`);
   if (chromiumAdvice !== undefined) console.log(chromiumAdvice);
   const sum = (countOf) => results.reduce((total, result) => total + countOf(result), 0);
   // A suite that is a script, or that has failed outside its tests, counts as one test.
