@@ -29,7 +29,7 @@ export function findLessons(
         .filter(([, path]) => existsSync(path));
       if (texts.length === 0)
         throw new AuthorError(`lessons/${id}/${languages[0]}.mdx: this file is missing`);
-      return { id, part, root, partFile, texts: Object.fromEntries(texts) };
+      return { id, part, root, packageRoot, partFile, texts: Object.fromEntries(texts) };
     });
 }
 

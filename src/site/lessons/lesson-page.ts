@@ -1,5 +1,6 @@
 import type { Language } from '../../course/course-config.ts';
 import type { LabSettings } from '../../course/lesson.ts';
+import type { LessonFiles } from '../../course/lesson-files.ts';
 
 /** Where a lesson's files are. */
 export interface LessonSource {
@@ -7,6 +8,8 @@ export interface LessonSource {
   readonly part: string;
   /** The folder that holds its `lessons/` and `sandboxes/`: the project, or the package for an included lesson. */
   readonly root: string;
+  /** Where to look for a preset that `root` lacks. */
+  readonly packageRoot?: string;
   readonly partFile?: string | undefined;
   /** The paths of its MDX files. */
   readonly texts: Readonly<Record<Language, string>>;
@@ -37,10 +40,6 @@ export interface LessonData {
   readonly lang: Language;
   readonly contentHash: string;
   readonly lab: LabSettings;
-  /**
-   * The files of the lesson's machines, by machine ('*' means every machine), then by absolute
-   * path.
-   */
-  readonly files: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  readonly solutionFiles: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  readonly files: LessonFiles;
+  readonly solutionFiles: LessonFiles;
 }

@@ -1,6 +1,9 @@
+import { isUtf8 } from 'node:buffer';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import type { LabFile } from '../../course/lesson.ts';
+import type { LessonFile } from '../../course/lesson-files.ts';
 import { unknownName } from '../../course/schema-mistake.ts';
 import { AuthorError } from './author-error.ts';
 import type { LessonData, LessonSource } from './lesson-page.ts';
@@ -10,14 +13,15 @@ import type { LessonData, LessonSource } from './lesson-page.ts';
  * files replace earlier ones.
  */
 export async function readFiles(
-  { id, part, root }: LessonSource,
+  { id, part, root, packageRoot = root }: LessonSource,
   { projects, preset, machines: known }: LabFile,
 ): Promise<LessonData['files']> {
   const layers = await Promise.all(projects.map((project) => readProject(id, root, project)));
   if (preset !== undefined) {
     const [name = '', owner = part] = preset.split('/').reverse();
-    const folder = join(root, 'lessons', owner, '_presets', name);
-    const shared = await readOverlay(folder);
+    const inCourse = join('lessons', owner, '_presets', name);
+    const folder = join(root, inCourse);
+    const shared = await readOverlay(existsSync(folder) ? folder : join(packageRoot, inCourse));
     if (Object.keys(shared).length === 0) {
       throw new AuthorError(`${id}: expected files in ${folder}, found none`);
     }
@@ -40,9 +44,20 @@ export async function readFiles(
   );
 }
 
-/** The machines are Linux, where the line ends and byte order marks of Windows break scripts. */
-async function readText(path: string): Promise<string> {
-  return new TextDecoder().decode(await readFile(path)).replaceAll('\r\n', '\n');
+/** A file that is not text is part of each of its lesson's pages. */
+const binaryMibMax = 8;
+
+/**
+ * Text loses the line ends and byte order marks of Windows, which break scripts on Linux. Any other
+ * file arrives byte for byte.
+ */
+async function readLessonFile(path: string): Promise<LessonFile> {
+  const bytes = await readFile(path);
+  if (isUtf8(bytes) && !bytes.includes(0))
+    return new TextDecoder().decode(bytes).replaceAll('\r\n', '\n');
+  if (binaryMibMax * 2 ** 20 < bytes.length)
+    throw new AuthorError(`${path}: a file that is not text can have at most ${binaryMibMax} MiB`);
+  return { base64: bytes.toString('base64') };
 }
 
 const built: ReadonlySet<string> = new Set(['libs', 'node_modules', 'target']);
@@ -55,12 +70,12 @@ async function readProject(
 ): Promise<LessonData['files']> {
   const folder = join(root, 'sandboxes', project);
   const names = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => []);
-  const files: Record<string, string> = {};
+  const files: Record<string, LessonFile> = {};
   for (const entry of names.filter((candidate) => candidate.isFile())) {
     const path = join(entry.parentPath, entry.name);
     const inside = path.slice(folder.length + 1).split(sep);
     if (built.has(inside[0] ?? '')) continue;
-    files[`/home/learner/${project}/${inside.join('/')}`] = await readText(path);
+    files[`/home/learner/${project}/${inside.join('/')}`] = await readLessonFile(path);
   }
   if (Object.keys(files).length === 0) {
     throw new AuthorError(`${id}: expected files in ${folder}, found none`);
@@ -73,7 +88,7 @@ async function readProject(
  * every machine). The rest is the absolute path on it.
  */
 export async function readOverlay(folder: string): Promise<LessonData['files']> {
-  const overlay: Record<string, Record<string, string>> = {};
+  const overlay: Record<string, Record<string, LessonFile>> = {};
   const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => []);
   for (const entry of entries.filter((candidate) => candidate.isFile())) {
     const path = join(entry.parentPath, entry.name);
@@ -81,7 +96,7 @@ export async function readOverlay(folder: string): Promise<LessonData['files']> 
     // Finder and Explorer leave these in every folder.
     if (/^(\.DS_Store|Thumbs\.db|desktop\.ini)$/.test(entry.name)) continue;
     const files = overlay[machine === 'all' ? '*' : machine] ?? {};
-    files[`/${rest.join('/')}`] = await readText(path);
+    files[`/${rest.join('/')}`] = await readLessonFile(path);
     overlay[machine === 'all' ? '*' : machine] = files;
   }
   return overlay;

@@ -1,12 +1,15 @@
+import { contentOf, type LessonFiles } from '../../../course/lesson-files.ts';
 import type { SavedFiles } from '../../../course/progress.ts';
 import type { BootOptions, FileContent } from '../../../runtime/provider.ts';
 
 /** Combines the lesson's files with the learner's. The learner's files win. */
-export function toOverlay(lessonFiles: SavedFiles, saved: SavedFiles): BootOptions['files'] {
+export function toOverlay(lessonFiles: LessonFiles, saved: SavedFiles): BootOptions['files'] {
   const overlay: Record<string, Record<string, FileContent>> = {};
   for (const layer of [lessonFiles, saved]) {
     for (const [machine, files] of Object.entries(layer)) {
-      const entries = Object.entries(files).map(([path, content]) => [path, { content }] as const);
+      const entries = Object.entries(files).map(
+        ([path, file]) => [path, { content: contentOf(file) }] as const,
+      );
       overlay[machine] = { ...overlay[machine], ...Object.fromEntries(entries) };
     }
   }

@@ -1,6 +1,7 @@
 import type { Advice } from '../../../course/advice.ts';
 import type { CheckOptions, CheckResult, LabReader } from '../../../course/check.ts';
 import type { Step } from '../../../course/lesson.ts';
+import { contentOf, type LessonFiles } from '../../../course/lesson-files.ts';
 import { type SolutionCommand, toSolutionCommand } from '../../../course/solution.ts';
 import { fill } from '../../../ui/translate.ts';
 import { readClassToken } from '../../classroom/class-token.ts';
@@ -173,9 +174,9 @@ export class LabSteps {
     }
   }
 
-  async #writeAll(machine: string, files: Readonly<Record<string, string>>): Promise<void> {
-    for (const [path, content] of Object.entries(files)) {
-      await this.#lab.files.write(machine, path, content);
+  async #writeAll(machine: string, files: LessonFiles[string]): Promise<void> {
+    for (const [path, file] of Object.entries(files)) {
+      await this.#lab.files.write(machine, path, contentOf(file));
     }
   }
 

@@ -1,3 +1,4 @@
+import { textsOn } from '../../../course/lesson-files.ts';
 import { editsBefore, runnersOf } from '../../../course/program-edits.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import type { StepsLab } from './steps-lab.ts';
@@ -6,7 +7,7 @@ type Lesson = LessonContext['lesson'];
 
 /** Returns a file's text at the start of the lesson. Undefined for the learner's own files. */
 export function originalText({ files }: Lesson, machine: string, path: string): string | undefined {
-  return files[machine]?.[path] ?? files['*']?.[path];
+  return textsOn(machine, files)[path];
 }
 
 /**
@@ -22,7 +23,7 @@ export async function prepareToSolve(
 ): Promise<void> {
   const { editorFiles, machines } = lesson.lab;
   for (const machine of restoresAll ? machines : machines.slice(0, 1)) {
-    const files = { ...lesson.files['*'], ...lesson.files[machine] };
+    const files = textsOn(machine, lesson.files);
     for (const path of restoresAll ? Object.keys(files) : editorFiles) {
       const program = { machine, path, runners: runnersOf(path, files) };
       const edits = editsBefore(lesson.lab, stepId, program, restoresAll);

@@ -2,6 +2,7 @@ import type { HandInFiles } from '../../../../classroom/work/work-schemas.ts';
 import { type LabReader, runChecks } from '../../../../course/check.ts';
 import { currentStepId } from '../../../../course/former-steps.ts';
 import type { Check } from '../../../../course/lesson.ts';
+import { textsOn } from '../../../../course/lesson-files.ts';
 import type { SavedFiles } from '../../../../course/progress.ts';
 import type { SolutionCommand } from '../../../../course/solution.ts';
 import { inTabProvider } from '../../../../runtime/in-tab-provider.ts';
@@ -83,10 +84,7 @@ function solutionOf(
 ): Program {
   const steps = lab.steps.slice(0, lab.steps.findIndex(({ id }) => id === stepId) + 1);
   const paths = checks.flatMap((check) => ('program' in check ? check.program.file : []));
-  const files = lab.machines.map((name) => [
-    name,
-    { ...solutionFiles['*'], ...solutionFiles[name] },
-  ]);
+  const files = lab.machines.map((name) => [name, textsOn(name, solutionFiles)]);
   return { files: Object.fromEntries(files), edits: editsOf(steps, paths) };
 }
 
