@@ -14,6 +14,7 @@ import { readCourseOptions } from './course-options.ts';
 import { findLessons } from './find-lessons.ts';
 import { finishSite } from './finish-site.ts';
 import { fitColumn, wrapCode } from './fit-column.ts';
+import { nodeInDev } from './node-in-dev.ts';
 import { nodeShimsForVite } from './node-shims.ts';
 import { platformSources, routesIn } from './platform-sources.ts';
 import { explainTerms } from './read-glossary.ts';
@@ -79,7 +80,7 @@ export default function brokerlab(options: CourseOptions): AstroIntegration {
 function viteConfig(course: CourseConfig, root: string, platform: string): AstroUserConfig['vite'] {
   const shims = nodeShimsForVite(platform);
   return {
-    plugins: [shims, labTypesModule, courseModules(course, root)],
+    plugins: [shims, nodeInDev, labTypesModule, courseModules(course, root)],
     worker: { format: 'es', plugins: () => [shims, labTypesModule, workerEntriesStayAlone] },
     // The development server prepares all packages at its start. Later, it would reload the page in the middle of a lab.
     optimizeDeps: {

@@ -4,7 +4,7 @@ import { freePort } from '../../host/nodejs/free-port.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 
-test('a lab runs on the development server', async () => {
+test('a lab runs on the development server, also a program with kafkajs', async () => {
   const port = await freePort();
   const args = ['node_modules/astro/bin/astro.mjs', 'dev', '--port', `${port}`];
   // Astro serves no pages if it finds Vitest's variables.
@@ -21,6 +21,13 @@ test('a lab runs on the development server', async () => {
     // Vite reloads the page after it has prepared packages. This interrupts the first calls.
     const jps = () => page.evaluate('lab.exec("jps")').catch((error: unknown) => error);
     await expect.poll(jps, { timeout: 150_000 }).toMatchObject({ exitCode: 0 });
+    expect(await page.evaluate('lab.solve("broker").then(() => lab.check("broker"))')).toMatchObject({
+      passed: true,
+    });
+    const program = `const admin = new (require('kafkajs').Kafka)({ brokers: ['worker1:9092'] }).admin();
+      admin.describeCluster().then(({ brokers }) => console.log(brokers[0].host)).then(admin.disconnect);`;
+    await page.evaluate(`lab.files.write('worker1', '/tmp/a.js', ${JSON.stringify(program)})`);
+    expect(await page.evaluate('lab.exec("node /tmp/a.js")')).toMatchObject({ stdout: 'worker1\n' });
     await browser.close();
   } finally {
     server.kill();
