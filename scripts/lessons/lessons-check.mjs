@@ -9,6 +9,7 @@
 // security policy of a class. `--webkit` uses WebKitGTK. `--plain-http` opens the site as a class's
 // learners do, in an ordinary profile. `--webcontainer` runs the labs on a stand-in for that service.
 // `--layout` measures each step's panes after the lesson. `--phone` taps through it at 390 px.
+// `--small` reads in a window of 1093 × 520, which is a small laptop at 125 %.
 // `--jobs=N` checks N lessons side by side. Only one of them writes at full speed.
 
 import { proveStep } from '../../src/integration/prove-step.ts';
@@ -30,6 +31,7 @@ const hasPictures = process.argv.includes('--screenshots');
 const isText = process.argv.includes('--text');
 const hasLayout = process.argv.includes('--layout');
 const isPhone = process.argv.includes('--phone');
+const viewport = process.argv.includes('--small') ? { width: 1093, height: 520 } : desktop;
 const isLeft = process.argv.includes('--leave');
 const isFirefox = process.argv.includes('--firefox');
 const isChromium = !isFirefox && !process.argv.includes('--webkit');
@@ -43,7 +45,7 @@ const jobs = Number(process.argv.find((flag) => flag.startsWith('--jobs='))?.spl
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 
 const ofChromium = process.argv.find((flag) =>
-  /^--(text|clumsy|screenshots|plain-http|webcontainer|layout|phone|jobs)/.test(flag),
+  /^--(text|clumsy|screenshots|plain-http|webcontainer|layout|phone|small|jobs)/.test(flag),
 );
 if (!isChromium && ofChromium !== undefined) fail(`${ofChromium} needs Chromium.`);
 if (!Number.isInteger(jobs) || jobs < 1) fail('--jobs takes a whole number from 1.');
@@ -98,7 +100,7 @@ async function checkEach(lessons) {
 async function checkLesson(lesson, report) {
   const context = await browser.newContext({
     locale: 'en-US',
-    ...(isPhone ? phone : { viewport: desktop }),
+    ...(isPhone ? phone : { viewport }),
   });
   if (isChromium) await startTrace(context);
   const page = await context.newPage();
