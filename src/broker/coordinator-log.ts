@@ -1,6 +1,6 @@
 import type { Clock } from '../base/clock.ts';
 import type { Controller } from '../controller/controller.ts';
-import { topicByName } from '../controller/metadata-image.ts';
+import { topicByName } from '../controller/image/metadata-image.ts';
 import type {
   CoordinatorLog,
   LogEntry,

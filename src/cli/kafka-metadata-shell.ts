@@ -1,7 +1,7 @@
 import { FileError } from '../base/file-system.ts';
 import { formatLogTime } from '../base/log-time.ts';
 import type { ExitCode, Program } from '../base/program.ts';
-import type { MetadataImage } from '../controller/metadata-image.ts';
+import type { MetadataImage } from '../controller/image/metadata-image.ts';
 import { type ArgparseCall, argparseProgram } from './argparse-tool.ts';
 import { runInteractively } from './metadata-shell/interactive-session.ts';
 import { metadataTree } from './metadata-shell/metadata-tree.ts';

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { defaultErrorMessage, errorNameOf } from '../protocol/error-codes.ts';
 import { ZERO_UUID } from '../protocol/uuid.ts';
-import { decodeBatches } from '../raft/raft-batches.ts';
+import { decodeBatches } from '../raft/log/raft-batches.ts';
 import { bringUpBrokers, ControllerHarness } from '../testing/controller/controller-harness.ts';
 import type { Controller } from './controller.ts';
-import { decodeMetadataRecord, type MetadataRecord } from './metadata-record.ts';
+import { decodeMetadataRecord, type MetadataRecord } from './image/metadata-record.ts';
 
 // The requests below were sent to Apache Kafka 3.8.0 in this order. Its responses are in admin-outcomes.json.
 interface Outcome {

@@ -1,28 +1,32 @@
 import type { Disposable } from '../base/disposable.ts';
-import { createAcls, deleteAcls } from './acls.ts';
-import { alterConfigs, incrementalAlterConfigs } from './alter-configs.ts';
-import { alterPartition } from './alter-partition.ts';
-import { assignReplicasToDirs } from './assign-replicas.ts';
-import { alterClientQuotas } from './client-quotas.ts';
+import {
+  allocateProducerIds,
+  registerController,
+  unregisterBroker,
+} from './brokers/node-decisions.ts';
+import { registerBroker } from './brokers/register-broker.ts';
+import { alterConfigs, incrementalAlterConfigs } from './configs/alter-configs.ts';
 import type { Controller, ImageListener } from './controller.ts';
 import {
   type ControllerContext,
   type ControllerResult,
   requireOneBatch,
 } from './controller-context.ts';
-import { createPartitions } from './create-partitions.ts';
-import { createTopics } from './create-topics.ts';
-import { deleteTopics } from './delete-topics.ts';
-import { electLeaders } from './elect-leaders.ts';
-import { allocateProducerIds, registerController, unregisterBroker } from './node-decisions.ts';
+import { updateFeatures } from './features/update-features.ts';
+import { alterPartition } from './partitions/alter-partition.ts';
+import { assignReplicasToDirs } from './partitions/assign-replicas.ts';
+import { electLeaders } from './partitions/elect-leaders.ts';
 import {
   alterPartitionReassignments,
   listPartitionReassignments,
-} from './partition-reassignments.ts';
+} from './partitions/partition-reassignments.ts';
 import type { QuorumController } from './quorum-controller.ts';
-import { registerBroker } from './register-broker.ts';
-import { alterUserScramCredentials } from './scram-credentials.ts';
-import { updateFeatures } from './update-features.ts';
+import { createAcls, deleteAcls } from './security/acls.ts';
+import { alterClientQuotas } from './security/client-quotas.ts';
+import { alterUserScramCredentials } from './security/scram-credentials.ts';
+import { createPartitions } from './topics/create-partitions.ts';
+import { createTopics } from './topics/create-topics.ts';
+import { deleteTopics } from './topics/delete-topics.ts';
 
 /** Returns this node's controller as a `Controller`. Each request is one decision. */
 export function controllerApi(controller: QuorumController): Controller {

@@ -1,9 +1,9 @@
 import type { Random } from '../base/random.ts';
 import { defaultErrorMessage, type ErrorCode } from '../protocol/error-codes.ts';
-import type { BrokerSessions } from './broker-sessions.ts';
+import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import { ControllerError } from './controller.ts';
-import type { MetadataImage } from './metadata-image.ts';
-import type { MetadataRecordInput } from './metadata-record.ts';
+import type { MetadataImage } from './image/metadata-image.ts';
+import type { MetadataRecordInput } from './image/metadata-record.ts';
 
 /**
  * Input of a decision. Decisions do not change it. They return records, and replaying the records changes the image.

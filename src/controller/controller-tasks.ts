@@ -2,17 +2,17 @@ import type { Clock } from '../base/clock.ts';
 import type { Disposable } from '../base/disposable.ts';
 import type { Logger } from '../base/logger.ts';
 import type { Scheduler } from '../base/scheduler.ts';
-import { fenceBroker } from './broker-life-cycle.ts';
+import { fenceBroker } from './brokers/broker-life-cycle.ts';
 import { ControllerError } from './controller.ts';
 import type {
   ControllerContext,
   ControllerResult,
   ControllerSettings,
 } from './controller-context.ts';
-import { balanceLeaders, electUnclean } from './elect-leaders.ts';
-import { type BrokerRegistration, metadataVersionOf } from './metadata-image.ts';
-import type { MetadataRecordInput } from './metadata-record.ts';
-import { isNoOpRecordSupported } from './metadata-version.ts';
+import { isNoOpRecordSupported } from './features/metadata-version.ts';
+import { type BrokerRegistration, metadataVersionOf } from './image/metadata-image.ts';
+import type { MetadataRecordInput } from './image/metadata-record.ts';
+import { balanceLeaders, electUnclean } from './partitions/elect-leaders.ts';
 
 /** Largest number of leadership changes in one run (`MAX_ELECTIONS_PER_IMBALANCE`). */
 const ELECTIONS_MAX = 1000;

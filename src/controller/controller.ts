@@ -75,8 +75,8 @@ import type {
   AssignReplicasToDirsResponse,
 } from '../protocol/schemas/73-assign-replicas-to-dirs.ts';
 import type { DefaultPrincipalData } from '../protocol/schemas/default-principal-data.ts';
-import type { MetadataDelta } from './metadata-delta.ts';
-import type { MetadataImage } from './metadata-image.ts';
+import type { MetadataDelta } from './image/metadata-delta.ts';
+import type { MetadataImage } from './image/metadata-image.ts';
 
 /** The client that sent a request. A forwarded request carries it to the active controller (KIP-590). */
 export interface RequestOrigin {

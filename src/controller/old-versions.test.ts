@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { writeFileAtomically } from '../base/file-system.ts';
 import { TestCluster } from '../testing/cluster.ts';
 import { runCommand } from '../testing/zookeeper/recorded-cluster.ts';
-import { encodeBootstrapCheckpoint } from './bootstrap.ts';
-import { recordsOfImage } from './image-records.ts';
-import { encodeMetadataRecord } from './metadata-record.ts';
-import { LATEST_METADATA_VERSION, MINIMUM_BOOTSTRAP_VERSION } from './metadata-version.ts';
+import { encodeBootstrapCheckpoint } from './features/bootstrap.ts';
+import { LATEST_METADATA_VERSION, MINIMUM_BOOTSTRAP_VERSION } from './features/metadata-version.ts';
+import { recordsOfImage } from './image/image-records.ts';
+import { encodeMetadataRecord } from './image/metadata-record.ts';
 
 const levels = [...Array(LATEST_METADATA_VERSION + 1).keys()].slice(MINIMUM_BOOTSTRAP_VERSION);
 

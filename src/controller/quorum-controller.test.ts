@@ -7,7 +7,7 @@ import {
   INCARNATION_2,
   registrationOf,
 } from '../testing/controller/controller-harness.ts';
-import { topicByName } from './metadata-image.ts';
+import { topicByName } from './image/metadata-image.ts';
 
 const topicRequest = (name: string, numPartitions = 1, replicationFactor = 1) => ({
   timeoutMs: 60_000,

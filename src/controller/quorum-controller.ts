@@ -14,9 +14,8 @@ import {
   NotLeaderError,
   type Quorum,
 } from '../raft/raft-listener.ts';
-import { activationRecords } from './bootstrap.ts';
-import { brokerHeartbeat, noteHeartbeat } from './broker-heartbeat.ts';
-import { BrokerSessions } from './broker-sessions.ts';
+import { brokerHeartbeat, noteHeartbeat } from './brokers/broker-heartbeat.ts';
+import { BrokerSessions } from './brokers/broker-sessions.ts';
 import { ControllerError, type ImageListener } from './controller.ts';
 import {
   type ControllerContext,
@@ -24,14 +23,15 @@ import {
   RECORDS_PER_BATCH_MAX,
 } from './controller-context.ts';
 import { ControllerTasks, type ControllerTasksOptions } from './controller-tasks.ts';
-import { MetadataDelta } from './metadata-delta.ts';
-import type { MetadataImage } from './metadata-image.ts';
-import { MetadataLoader, type MetadataLoaderOptions } from './metadata-loader.ts';
+import { activationRecords } from './features/bootstrap.ts';
+import { MetadataDelta } from './image/metadata-delta.ts';
+import type { MetadataImage } from './image/metadata-image.ts';
+import { MetadataLoader, type MetadataLoaderOptions } from './image/metadata-loader.ts';
 import {
   decodeMetadataRecord,
   encodeMetadataRecord,
   type MetadataRecordInput,
-} from './metadata-record.ts';
+} from './image/metadata-record.ts';
 
 export interface QuorumControllerOptions extends ControllerTasksOptions, MetadataLoaderOptions {
   readonly quorum: Quorum;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeBatches } from '../raft/raft-batches.ts';
+import { decodeBatches } from '../raft/log/raft-batches.ts';
 import {
   bringUpBrokers,
   ControllerHarness,
@@ -7,7 +7,7 @@ import {
 } from '../testing/controller/controller-harness.ts';
 import type { Controller } from './controller.ts';
 import { RECORDS_PER_BATCH_MAX } from './controller-context.ts';
-import type { MetadataImage } from './metadata-image.ts';
+import type { MetadataImage } from './image/metadata-image.ts';
 
 const brokers = [2, 3, 4];
 

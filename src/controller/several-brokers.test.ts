@@ -7,7 +7,7 @@ import {
   registrationOf,
 } from '../testing/controller/controller-harness.ts';
 import type { Controller } from './controller.ts';
-import { type PartitionRegistration, topicByName } from './metadata-image.ts';
+import { type PartitionRegistration, topicByName } from './image/metadata-image.ts';
 
 const NONE = 0;
 const FENCED_LEADER_EPOCH = 74;

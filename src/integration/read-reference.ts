@@ -2,7 +2,7 @@ import { brokerConfigText, topicConfigText } from '../broker/config/config-docs.
 import { optionsByTool } from '../cli/options-by-tool.ts';
 import type { ArgparseArgument, ArgparseSpec } from '../cli/parsers/argparse-spec.ts';
 import type { JoptOption } from '../cli/parsers/jopt-parser.ts';
-import type { ConfigDefinition } from '../controller/config-definition.ts';
+import type { ConfigDefinition } from '../controller/configs/config-definition.ts';
 import { brokerConfigs, internalBrokerConfigs } from '../controller/schemas/broker-configs.ts';
 import { topicConfigs } from '../controller/schemas/topic-configs.ts';
 import { clientSettings } from '../site/reference/client-settings.ts';

@@ -1,6 +1,9 @@
-import type { ConfigDefinition } from '../../controller/config-definition.ts';
-import type { ConfigType } from '../../controller/config-validators.ts';
-import { brokerConfigOverrides, type MetadataImage } from '../../controller/metadata-image.ts';
+import type { ConfigDefinition } from '../../controller/configs/config-definition.ts';
+import type { ConfigType } from '../../controller/configs/config-validators.ts';
+import {
+  brokerConfigOverrides,
+  type MetadataImage,
+} from '../../controller/image/metadata-image.ts';
 import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
 import type { KafkaConfig } from './kafka-config.ts';
 

@@ -2,7 +2,7 @@ import {
   brokerConfigOverrides,
   configResourceTypes,
   type MetadataImage,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import type { NodeRequestContext } from '../network/request-context.ts';
 import { ConfigException } from './config-exception.ts';
 import { KafkaConfig } from './kafka-config.ts';

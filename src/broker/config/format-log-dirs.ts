@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.ts';
 import { type FileSystem, writeFileAtomically } from '../../base/file-system.ts';
 import type { Random } from '../../base/random.ts';
-import { encodeBootstrapCheckpoint } from '../../controller/bootstrap.ts';
+import { encodeBootstrapCheckpoint } from '../../controller/features/bootstrap.ts';
 import { newUuid } from '../../protocol/uuid.ts';
 import { writeMetaProperties } from '../../storage/meta-properties.ts';
 

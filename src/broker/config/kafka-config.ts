@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import type { SocketAddress } from '../../base/network.ts';
-import { parseConfigList, parseConfigValue } from '../../controller/config-definition.ts';
-import type { ConfigValue } from '../../controller/config-validators.ts';
+import { parseConfigList, parseConfigValue } from '../../controller/configs/config-definition.ts';
+import type { ConfigValue } from '../../controller/configs/config-validators.ts';
 import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
 import { ConfigException, requireConfig } from './config-exception.ts';
 import { checkGroups, isConsumerProtocol } from './group-checks.ts';

@@ -1,4 +1,4 @@
-import { type MetadataImage, topicConfigOverrides } from '../../controller/metadata-image.ts';
+import { type MetadataImage, topicConfigOverrides } from '../../controller/image/metadata-image.ts';
 import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
 import { topicConfigs } from '../../controller/schemas/topic-configs.ts';
 import type { CompressionType } from '../../protocol/records/compression.ts';

@@ -4,7 +4,7 @@ import {
   configResourceKey,
   configResourceTypes,
   type MetadataImage,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
 import { topicConfigs } from '../../controller/schemas/topic-configs.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyImage } from '../../controller/metadata-image.ts';
+import { emptyImage } from '../../controller/image/metadata-image.ts';
 import { SeededRandom } from '../../host/virtual/seeded-random.ts';
 import { decodeMessage, encodeMessage } from '../../protocol/codec.ts';
 import { errorNameOf } from '../../protocol/error-codes.ts';

@@ -4,7 +4,7 @@ import {
   type TopicImage,
   topicById,
   topicByName,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import { type ErrorCode, errorCodeOf } from '../../protocol/error-codes.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
 import {

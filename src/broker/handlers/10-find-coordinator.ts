@@ -1,4 +1,4 @@
-import { partitionOf, topicByName } from '../../controller/metadata-image.ts';
+import { partitionOf, topicByName } from '../../controller/image/metadata-image.ts';
 import { defaultErrorMessage, type ErrorCode, errorCodeOf } from '../../protocol/error-codes.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
 import {

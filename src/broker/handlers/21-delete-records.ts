@@ -1,5 +1,5 @@
 import { sleep } from '../../base/scheduler.ts';
-import { topicConfigOverrides } from '../../controller/metadata-image.ts';
+import { topicConfigOverrides } from '../../controller/image/metadata-image.ts';
 import { errorCodeOf } from '../../protocol/error-codes.ts';
 import { type Refusal, refusal } from '../../protocol/refusal.ts';
 import type { MessageInput } from '../../protocol/schema.ts';

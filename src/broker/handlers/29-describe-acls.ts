@@ -1,4 +1,4 @@
-import { describeAcls } from '../../controller/acls.ts';
+import { describeAcls } from '../../controller/security/acls.ts';
 import { errorCodeOf } from '../../protocol/error-codes.ts';
 import {
   describeAclsRequest,

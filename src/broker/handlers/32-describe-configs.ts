@@ -1,17 +1,20 @@
-import { type ConfigDefinition, normalizeConfigValue } from '../../controller/config-definition.ts';
+import {
+  type ConfigDefinition,
+  normalizeConfigValue,
+} from '../../controller/configs/config-definition.ts';
 import {
   configOverrides,
   configResourceTypes,
   topicByName,
   topicConfigOverrides,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import {
   brokerConfigs,
   internalBrokerConfigs,
   replicationThrottles,
 } from '../../controller/schemas/broker-configs.ts';
 import { topicConfigs } from '../../controller/schemas/topic-configs.ts';
-import { topicNameProblem } from '../../controller/topic-name.ts';
+import { topicNameProblem } from '../../controller/topics/topic-name.ts';
 import { defaultErrorMessage, type ErrorCode, errorCodeOf } from '../../protocol/error-codes.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
 import {

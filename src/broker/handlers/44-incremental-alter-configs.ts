@@ -1,4 +1,4 @@
-import { configResourceTypes } from '../../controller/metadata-image.ts';
+import { configResourceTypes } from '../../controller/image/metadata-image.ts';
 import { errorCodeOf } from '../../protocol/error-codes.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
 import {

@@ -1,4 +1,4 @@
-import { describeClientQuotas } from '../../controller/describe-client-quotas.ts';
+import { describeClientQuotas } from '../../controller/security/describe-client-quotas.ts';
 import {
   describeClientQuotasRequest,
   describeClientQuotasResponse,

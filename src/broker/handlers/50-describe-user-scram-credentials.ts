@@ -1,4 +1,4 @@
-import { describeUserScramCredentials } from '../../controller/scram-credentials.ts';
+import { describeUserScramCredentials } from '../../controller/security/scram-credentials.ts';
 import {
   describeUserScramCredentialsRequest,
   describeUserScramCredentialsResponse,

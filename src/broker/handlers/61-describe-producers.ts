@@ -1,5 +1,5 @@
-import { topicByName } from '../../controller/metadata-image.ts';
-import { topicNameProblem } from '../../controller/topic-name.ts';
+import { topicByName } from '../../controller/image/metadata-image.ts';
+import { topicNameProblem } from '../../controller/topics/topic-name.ts';
 import { defaultErrorMessage, errorCodeOf } from '../../protocol/error-codes.ts';
 import {
   describeProducersRequest,

@@ -1,4 +1,4 @@
-import { clientMetricsNames } from '../../controller/metadata-image.ts';
+import { clientMetricsNames } from '../../controller/image/metadata-image.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
 import {
   listClientMetricsResourcesRequest,

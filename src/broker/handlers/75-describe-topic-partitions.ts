@@ -1,5 +1,5 @@
-import { type TopicImage, topicByName } from '../../controller/metadata-image.ts';
-import { topicNameProblem } from '../../controller/topic-name.ts';
+import { type TopicImage, topicByName } from '../../controller/image/metadata-image.ts';
+import { topicNameProblem } from '../../controller/topics/topic-name.ts';
 import { errorCodeOf } from '../../protocol/error-codes.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
 import {

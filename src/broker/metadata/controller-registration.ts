@@ -2,7 +2,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { Logger } from '../../base/logger.ts';
 import { type Scheduler, sleep } from '../../base/scheduler.ts';
 import { type Controller, ControllerError } from '../../controller/controller.ts';
-import { type MetadataImage, metadataVersionOf } from '../../controller/metadata-image.ts';
+import { type MetadataImage, metadataVersionOf } from '../../controller/image/metadata-image.ts';
 import { errorNameOf } from '../../protocol/error-codes.ts';
 import type { ControllerRegistrationRequest } from '../../protocol/schemas/70-controller-registration.ts';
 

@@ -4,7 +4,7 @@ import {
   ControllerError,
   type RequestOrigin,
 } from '../../controller/controller.ts';
-import type { MetadataLoader } from '../../controller/metadata-loader.ts';
+import type { MetadataLoader } from '../../controller/image/metadata-loader.ts';
 import { errorNameOf } from '../../protocol/error-codes.ts';
 import { DecodeError } from '../../protocol/errors.ts';
 import { decodeResponse } from '../../protocol/frames.ts';

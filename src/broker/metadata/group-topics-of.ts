@@ -1,6 +1,6 @@
 import { RE2JS } from 're2js';
 import type { Controller } from '../../controller/controller.ts';
-import { topicById, topicByName } from '../../controller/metadata-image.ts';
+import { topicById, topicByName } from '../../controller/image/metadata-image.ts';
 import type { GroupTopics } from '../../coordinator/group/consumer/group-topics.ts';
 
 /**

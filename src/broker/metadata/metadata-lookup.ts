@@ -2,7 +2,7 @@ import {
   isActiveBroker,
   type MetadataImage,
   topicByName,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 
 /** A broker's address on one listener. */
 export interface BrokerNode {

@@ -1,13 +1,13 @@
 import type { Disposable } from '../../base/disposable.ts';
 import { FileError, readFile } from '../../base/file-system.ts';
 import type { SocketAddress } from '../../base/network.ts';
-import { decodeBootstrapCheckpoint } from '../../controller/bootstrap.ts';
 import type { Controller } from '../../controller/controller.ts';
 import { controllerApi } from '../../controller/controller-api.ts';
 import type { ControllerSettings } from '../../controller/controller-context.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
-import { MetadataLoader } from '../../controller/metadata-loader.ts';
-import type { MetadataRecordInput } from '../../controller/metadata-record.ts';
+import { decodeBootstrapCheckpoint } from '../../controller/features/bootstrap.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
+import { MetadataLoader } from '../../controller/image/metadata-loader.ts';
+import type { MetadataRecordInput } from '../../controller/image/metadata-record.ts';
 import {
   QuorumController,
   type QuorumControllerOptions,

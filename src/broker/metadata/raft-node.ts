@@ -4,11 +4,11 @@ import type {
   DescribeQuorumResponse,
   Node,
 } from '../../protocol/schemas/55-describe-quorum.ts';
-import { DiskRaftLog } from '../../raft/disk-raft-log.ts';
-import { QuorumStateFile } from '../../raft/quorum-state-file.ts';
-import { RaftClient } from '../../raft/raft-client.ts';
-import { RaftApis } from '../../raft/raft-wire-server.ts';
-import type { VoterEndpoint, VoterSet } from '../../raft/voter-set.ts';
+import { RaftClient } from '../../raft/driver/raft-client.ts';
+import { DiskRaftLog } from '../../raft/log/disk-raft-log.ts';
+import { QuorumStateFile } from '../../raft/log/quorum-state-file.ts';
+import type { VoterEndpoint, VoterSet } from '../../raft/voters/voter-set.ts';
+import { RaftApis } from '../../raft/wire/raft-wire-server.ts';
 import type { LogConfig } from '../../storage/log/log-config.ts';
 import { readMetaProperties } from '../../storage/meta-properties.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';

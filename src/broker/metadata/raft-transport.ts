@@ -23,10 +23,10 @@ import {
   updateRaftVoterRequest,
   updateRaftVoterResponse,
 } from '../../protocol/schemas/82-update-raft-voter.ts';
-import type { RaftTransport } from '../../raft/raft-client-options.ts';
-import type { RaftRequest, RaftResponse } from '../../raft/raft-messages.ts';
-import * as wire from '../../raft/raft-wire-client.ts';
-import type { VoterEndpoint } from '../../raft/voter-set.ts';
+import type { RaftTransport } from '../../raft/driver/raft-client-options.ts';
+import type { RaftRequest, RaftResponse } from '../../raft/quorum/raft-messages.ts';
+import type { VoterEndpoint } from '../../raft/voters/voter-set.ts';
+import * as wire from '../../raft/wire/raft-wire-client.ts';
 import { callOf } from './channel/controller-calls.ts';
 import { NodeChannel } from './channel/node-channel.ts';
 import type { VoterAddresses } from './voter-addresses.ts';

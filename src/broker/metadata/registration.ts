@@ -3,7 +3,7 @@ import type { Random } from '../../base/random.ts';
 import type { BrokerRegistrationRequest } from '../../protocol/schemas/62-broker-registration.ts';
 import type { ControllerRegistrationRequest } from '../../protocol/schemas/70-controller-registration.ts';
 import { newUuid } from '../../protocol/uuid.ts';
-import type { VoterEndpoint } from '../../raft/voter-set.ts';
+import type { VoterEndpoint } from '../../raft/voters/voter-set.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { EndPoint } from '../config/listener-config.ts';
 

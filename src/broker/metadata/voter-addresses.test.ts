@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { staticVoter, type VoterSet } from '../../raft/voter-set.ts';
+import { staticVoter, type VoterSet } from '../../raft/voters/voter-set.ts';
 import { VoterAddresses } from './voter-addresses.ts';
 
 const config = {

@@ -1,6 +1,6 @@
 import type { SocketAddress } from '../../base/network.ts';
-import type { ElectedLeader, KnownAddresses } from '../../raft/raft-wire-server.ts';
-import type { VoterEndpoint, VoterSet } from '../../raft/voter-set.ts';
+import type { VoterEndpoint, VoterSet } from '../../raft/voters/voter-set.ts';
+import type { ElectedLeader, KnownAddresses } from '../../raft/wire/raft-wire-server.ts';
 import type { QuorumVoter } from '../config/quorum-voters.ts';
 
 interface AddressConfig {

@@ -1,6 +1,6 @@
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import type { Metric, MetricSample } from '../../http/prometheus-text.ts';
-import { RaftClient } from '../../raft/raft-client.ts';
+import { RaftClient } from '../../raft/driver/raft-client.ts';
 import type { QuorumNode } from '../metadata/quorum-node.ts';
 import type { BrokerPorts } from '../network/broker-ports.ts';
 import type { Partition } from '../replication/partition.ts';

@@ -1,5 +1,5 @@
 import { NetworkError, type NetworkErrorCode, type SocketAddress } from '../../base/network.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import { ConfigException } from '../config/config-exception.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { EndPoint } from '../config/listener-config.ts';

@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { RequestContextOf } from '../network/request-context.ts';
 import type { NodeServices } from '../node-services.ts';

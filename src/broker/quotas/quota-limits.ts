@@ -1,5 +1,5 @@
-import { quotaEntityKey } from '../../controller/metadata-delta.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import { quotaEntityKey } from '../../controller/image/metadata-delta.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 
 /** The quotas of users and client ids (`QuotaConfigs`). */
 export type QuotaKey =

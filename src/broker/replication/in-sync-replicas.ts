@@ -1,4 +1,4 @@
-import type { PartitionRegistration } from '../../controller/metadata-image.ts';
+import type { PartitionRegistration } from '../../controller/image/metadata-image.ts';
 import { FollowerState } from './follower-state.ts';
 import { committedIsrOf, type IsrState, maximalIsrOf, shrinkMessage } from './isr-state.ts';
 import type { IsrAnswer, IsrOwner, PartitionHost } from './partition-types.ts';

@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import type { PartitionRegistration } from '../../controller/metadata-image.ts';
+import type { PartitionRegistration } from '../../controller/image/metadata-image.ts';
 import type { FollowerState } from './follower-state.ts';
 
 /** A partition's in-sync replicas as last committed by the controller. */

@@ -1,12 +1,12 @@
 import { FileError } from '../../base/file-system.ts';
 import type { Logger } from '../../base/logger.ts';
-import type { MetadataDelta } from '../../controller/metadata-delta.ts';
+import type { MetadataDelta } from '../../controller/image/metadata-delta.ts';
 import {
   type MetadataImage,
   type PartitionRegistration,
   type TopicImage,
   topicByName,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import { DiskFullError } from '../../storage/disk-full.ts';
 import type { PartitionLog } from '../../storage/log/partition-log.ts';
 import type { LogManager } from '../../storage/log-manager.ts';

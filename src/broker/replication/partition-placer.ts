@@ -1,6 +1,6 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { Logger } from '../../base/logger.ts';
-import type { PartitionRegistration, TopicImage } from '../../controller/metadata-image.ts';
+import type { PartitionRegistration, TopicImage } from '../../controller/image/metadata-image.ts';
 import type { LogManager } from '../../storage/log-manager.ts';
 import type { DirectoryAssignments } from './directory-assignments.ts';
 import { inParallel, type LocalPartitions, type PartitionPlacement } from './local-partitions.ts';

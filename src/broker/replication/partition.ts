@@ -1,4 +1,4 @@
-import { NO_LEADER, type PartitionRegistration } from '../../controller/metadata-image.ts';
+import { NO_LEADER, type PartitionRegistration } from '../../controller/image/metadata-image.ts';
 import type { ErrorCode } from '../../protocol/error-codes.ts';
 import type { AppendError, AppendOrigin } from '../../storage/log/append-validation.ts';
 import type { PartitionLog } from '../../storage/log/partition-log.ts';

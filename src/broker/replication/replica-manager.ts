@@ -5,13 +5,13 @@ import { FileError } from '../../base/file-system.ts';
 import type { Logger, LogLevel } from '../../base/logger.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
 import type { Controller } from '../../controller/controller.ts';
-import type { MetadataDelta } from '../../controller/metadata-delta.ts';
+import type { MetadataDelta } from '../../controller/image/metadata-delta.ts';
 import {
   emptyImage,
   isActiveBroker,
   type MetadataImage,
   topicByName,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import { type Refusal, refusal } from '../../protocol/refusal.ts';
 import {
   type AppendError,

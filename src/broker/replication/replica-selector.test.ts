@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyImage } from '../../controller/metadata-image.ts';
+import { emptyImage } from '../../controller/image/metadata-image.ts';
 import { KafkaConfig } from '../config/kafka-config.ts';
 import { FollowerState } from './follower-state.ts';
 import { replicaSelectorOf, type Selection } from './replica-selector.ts';

@@ -1,4 +1,4 @@
-import { isActiveBroker, type MetadataImage } from '../../controller/metadata-image.ts';
+import { isActiveBroker, type MetadataImage } from '../../controller/image/metadata-image.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { Partition } from './partition.ts';
 

@@ -3,7 +3,7 @@ import {
   brokerConfigOverrides,
   type MetadataImage,
   topicConfigOverrides,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 
 export type QuotaSide = 'leader' | 'follower';

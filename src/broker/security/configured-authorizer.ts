@@ -1,5 +1,5 @@
 import type { Logger } from '../../base/logger.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import { ConfigException } from '../config/config-exception.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { Authorizer } from './authorizer.ts';

@@ -1,8 +1,8 @@
 import { toHex } from '../../base/hex.ts';
 import type { Random } from '../../base/random.ts';
 import type { TlsServerSettings } from '../../base/tls.ts';
-import { scramKey } from '../../controller/metadata-delta.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import { scramKey } from '../../controller/image/metadata-delta.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import { PlainServer, type SaslServer, ScramServer } from '../../protocol/sasl/sasl-server.ts';
 import { type ScramMechanism, scramMechanismOf } from '../../protocol/sasl/scram.ts';
 import { ConfigException } from '../config/config-exception.ts';

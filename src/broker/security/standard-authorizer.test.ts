@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../base/logger.ts';
-import { emptyImage } from '../../controller/metadata-image.ts';
+import { emptyImage } from '../../controller/image/metadata-image.ts';
 import {
   type Acl,
   type AclOperationName,

@@ -1,5 +1,5 @@
 import type { Logger } from '../../base/logger.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import {
   type Acl,
   type AclOperationName,

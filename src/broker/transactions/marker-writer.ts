@@ -4,7 +4,7 @@ import type { Logger } from '../../base/logger.ts';
 import { type Scheduler, sleep } from '../../base/scheduler.ts';
 import { writeTxnMarkersCall } from '../../client/connection/api-calls.ts';
 import type { Controller } from '../../controller/controller.ts';
-import { topicByName } from '../../controller/metadata-image.ts';
+import { topicByName } from '../../controller/image/metadata-image.ts';
 import type { TopicPartition } from '../../coordinator/transaction/transaction.ts';
 import type {
   TransactionMarker,

@@ -3,7 +3,7 @@ import type { Logger } from '../../base/logger.ts';
 import { verifyTransactionsCall } from '../../client/connection/api-calls.ts';
 import { UnsupportedVersionError } from '../../client/connection/client-errors.ts';
 import type { Controller } from '../../controller/controller.ts';
-import { topicByName } from '../../controller/metadata-image.ts';
+import { topicByName } from '../../controller/image/metadata-image.ts';
 import type { TopicPartition } from '../../coordinator/transaction/transaction.ts';
 import type {
   TransactionCoordinator,

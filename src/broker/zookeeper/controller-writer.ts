@@ -1,4 +1,4 @@
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import type { CommittedBatch, LoadedSnapshot } from '../../raft/raft-listener.ts';
 import { type Caller, transact } from '../../zookeeper/client/znodes.ts';
 import { ignoring } from '../../zookeeper/wire/keeper-error.ts';

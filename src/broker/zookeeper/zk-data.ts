@@ -3,7 +3,7 @@ import {
   type MetadataImage,
   type PartitionRegistration,
   type TopicImage,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import { toBase64 } from '../../protocol/base64.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 

@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import { fenceBroker } from '../../controller/broker-life-cycle.ts';
+import { fenceBroker } from '../../controller/brokers/broker-life-cycle.ts';
 import { type Controller, ControllerError } from '../../controller/controller.ts';
 import { controllerApi } from '../../controller/controller-api.ts';
 import { QuorumController } from '../../controller/quorum-controller.ts';

@@ -1,11 +1,11 @@
-import { MetadataDelta } from '../../controller/metadata-delta.ts';
+import { MetadataDelta } from '../../controller/image/metadata-delta.ts';
 import {
   configResourceKey,
   configResourceTypes,
   type MetadataImage,
   type TopicImage,
-} from '../../controller/metadata-image.ts';
-import { decodeMetadataRecord } from '../../controller/metadata-record.ts';
+} from '../../controller/image/metadata-image.ts';
+import { decodeMetadataRecord } from '../../controller/image/metadata-record.ts';
 import {
   type Caller,
   creation,

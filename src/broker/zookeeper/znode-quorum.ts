@@ -1,5 +1,5 @@
 import { ControllerError } from '../../controller/controller.ts';
-import type { MetadataImage } from '../../controller/metadata-image.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import {
   type AppendedBatch,
   type CommittedBatch,

@@ -3,7 +3,7 @@ import type {
   MetadataImage,
   PartitionRegistration,
   Provenance,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import type { AccessControlEntryRecord } from '../../protocol/schemas/records/access-control-entry-record.ts';
 import type { DelegationTokenRecord } from '../../protocol/schemas/records/delegation-token-record.ts';
 import type { RegisterControllerRecord } from '../../protocol/schemas/records/register-controller-record.ts';

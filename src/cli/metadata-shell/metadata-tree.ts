@@ -3,7 +3,7 @@ import {
   type MetadataImage,
   metadataVersionOf,
   type TopicImage,
-} from '../../controller/metadata-image.ts';
+} from '../../controller/image/metadata-image.ts';
 import { javaDoubleToString } from '../../protocol/json.ts';
 import { uuidFromString } from '../../protocol/uuid.ts';
 import { metadataVersionOfLevel } from '../storage/metadata-versions.ts';

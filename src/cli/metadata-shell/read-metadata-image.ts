@@ -1,8 +1,8 @@
 import type { FileSystem } from '../../base/file-system.ts';
-import { MetadataDelta } from '../../controller/metadata-delta.ts';
-import { emptyImage, type MetadataImage } from '../../controller/metadata-image.ts';
-import { decodeMetadataRecord } from '../../controller/metadata-record.ts';
-import { MetadataReplayError } from '../../controller/metadata-replay-error.ts';
+import { MetadataDelta } from '../../controller/image/metadata-delta.ts';
+import { emptyImage, type MetadataImage } from '../../controller/image/metadata-image.ts';
+import { decodeMetadataRecord } from '../../controller/image/metadata-record.ts';
+import { MetadataReplayError } from '../../controller/image/metadata-replay-error.ts';
 import { DecodeError } from '../../protocol/errors.ts';
 import type { CompressionCodecs } from '../../protocol/records/compression.ts';
 import type { RecordBatch } from '../../protocol/records/record-batch.ts';

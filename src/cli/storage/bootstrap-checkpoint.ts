@@ -1,7 +1,7 @@
 import {
   encodeMetadataRecord,
   type MetadataRecordInput,
-} from '../../controller/metadata-record.ts';
+} from '../../controller/image/metadata-record.ts';
 import { joinChunks } from '../../protocol/byte-writer.ts';
 import {
   snapshotFooterBatch,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readFile, readTextFile } from '../../base/file-system.ts';
-import { decodeBootstrapCheckpoint } from '../../controller/bootstrap.ts';
+import { decodeBootstrapCheckpoint } from '../../controller/features/bootstrap.ts';
 import { batchesOf } from '../../protocol/records/record-batch.ts';
 import { ToolMachine } from '../../testing/tools/tool-run.ts';
 import { kafkaStorage } from '../kafka-storage.ts';

@@ -1,8 +1,8 @@
 import { writeFileAtomically } from '../../base/file-system.ts';
 import type { ExitCode, ProgramContext } from '../../base/program.ts';
 import type { KafkaConfig } from '../../broker/config/kafka-config.ts';
-import type { MetadataRecordInput } from '../../controller/metadata-record.ts';
-import { isScramSupported } from '../../controller/metadata-version.ts';
+import { isScramSupported } from '../../controller/features/metadata-version.ts';
+import type { MetadataRecordInput } from '../../controller/image/metadata-record.ts';
 import { newUuid } from '../../protocol/uuid.ts';
 import { writeMetaProperties } from '../../storage/meta-properties.ts';
 import type { ArgparseCall } from '../argparse-tool.ts';

@@ -1,5 +1,5 @@
 import type { ProgramContext } from '../../base/program.ts';
-import type { MetadataRecordInput } from '../../controller/metadata-record.ts';
+import type { MetadataRecordInput } from '../../controller/image/metadata-record.ts';
 import {
   fromBase64,
   type ScramMechanism,

@@ -1,4 +1,8 @@
-import type { ConfigDefinition, ConfigImportance, ConfigUpdateMode } from '../config-definition.ts';
+import type {
+  ConfigDefinition,
+  ConfigImportance,
+  ConfigUpdateMode,
+} from '../configs/config-definition.ts';
 import {
   atLeast,
   between,
@@ -9,7 +13,7 @@ import {
   nonEmpty,
   oneOf,
   oneOfIgnoringCase,
-} from '../config-validators.ts';
+} from '../configs/config-validators.ts';
 
 type BrokerConfigRow = readonly [
   name: string,

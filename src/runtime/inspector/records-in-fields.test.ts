@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { encodeMetadataRecord } from '../../controller/metadata-record.ts';
+import { encodeMetadataRecord } from '../../controller/image/metadata-record.ts';
 import { encodeMessage } from '../../protocol/codec.ts';
 import { decodeWithSpans } from '../../protocol/field-spans.ts';
 import { leaderChangeBatch } from '../../protocol/records/control-records.ts';

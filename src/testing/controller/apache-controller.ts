@@ -4,13 +4,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { controllerCalls } from '../../broker/metadata/channel/controller-calls.ts';
 import type { ApiCall } from '../../client/connection/api-calls.ts';
-import { MetadataDelta } from '../../controller/metadata-delta.ts';
-import { emptyImage, type MetadataImage } from '../../controller/metadata-image.ts';
-import { decodeMetadataRecord, type MetadataRecord } from '../../controller/metadata-record.ts';
+import { MetadataDelta } from '../../controller/image/metadata-delta.ts';
+import { emptyImage, type MetadataImage } from '../../controller/image/metadata-image.ts';
+import {
+  decodeMetadataRecord,
+  type MetadataRecord,
+} from '../../controller/image/metadata-record.ts';
 import { freePort } from '../../host/nodejs/free-port.ts';
 import { NodeNetwork } from '../../host/nodejs/node-network.ts';
 import type { MessageSchema } from '../../protocol/schema.ts';
-import { decodeBatches } from '../../raft/raft-batches.ts';
+import { decodeBatches } from '../../raft/log/raft-batches.ts';
 import type { ApacheKafka } from '../processes/apache-kafka.ts';
 import { WireClient } from '../wire/wire-client.ts';
 import type { RequestOf, ResponseOf, ScriptCall, ScriptTarget } from './controller-script.ts';

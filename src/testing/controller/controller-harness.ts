@@ -3,15 +3,18 @@ import { silentLogger } from '../../base/logger.ts';
 import type { Controller } from '../../controller/controller.ts';
 import { controllerApi } from '../../controller/controller-api.ts';
 import type { ControllerSettings } from '../../controller/controller-context.ts';
-import { decodeMetadataRecord, type MetadataRecord } from '../../controller/metadata-record.ts';
+import {
+  decodeMetadataRecord,
+  type MetadataRecord,
+} from '../../controller/image/metadata-record.ts';
 import { QuorumController } from '../../controller/quorum-controller.ts';
 import { MemoryFileSystem } from '../../host/virtual/memory-file-system.ts';
 import { SeededRandom } from '../../host/virtual/seeded-random.ts';
 import { VirtualClock } from '../../host/virtual/virtual-clock.ts';
 import { VirtualScheduler } from '../../host/virtual/virtual-scheduler.ts';
-import { QuorumStateFile } from '../../raft/quorum-state-file.ts';
-import { decodeBatches } from '../../raft/raft-batches.ts';
-import { RaftClient } from '../../raft/raft-client.ts';
+import { RaftClient } from '../../raft/driver/raft-client.ts';
+import { QuorumStateFile } from '../../raft/log/quorum-state-file.ts';
+import { decodeBatches } from '../../raft/log/raft-batches.ts';
 import { MemoryRaftLog } from '../raft/memory-raft-log.ts';
 
 const CLUSTER_ID = '4L6g3nShT-eMCtK--X86sw';

@@ -1,6 +1,9 @@
 import type { Controller } from '../../controller/controller.ts';
-import type { MetadataImage, PartitionRegistration } from '../../controller/metadata-image.ts';
-import type { MetadataRecord } from '../../controller/metadata-record.ts';
+import type {
+  MetadataImage,
+  PartitionRegistration,
+} from '../../controller/image/metadata-image.ts';
+import type { MetadataRecord } from '../../controller/image/metadata-record.ts';
 
 /** The requests that a script can send to a controller. */
 export type ScriptCall = Exclude<

@@ -1,5 +1,5 @@
 import { batchesOf, type RecordBatch } from '../../protocol/records/record-batch.ts';
-import type { OffsetAndEpoch, RaftLog, SnapshotPart } from '../../raft/raft-log.ts';
+import type { OffsetAndEpoch, RaftLog, SnapshotPart } from '../../raft/log/raft-log.ts';
 
 /**
  * A replicated log in memory for tests. It keeps whole batches in an array. A flush takes one

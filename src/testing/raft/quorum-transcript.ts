@@ -1,26 +1,30 @@
 import { SeededRandom } from '../../host/virtual/seeded-random.ts';
-import { nextDeadlineMs } from '../../raft/quorum-ticks.ts';
-import type {
-  ElectionState,
-  QuorumEffect,
-  QuorumEvent,
-  QuorumState,
-} from '../../raft/quorum-types.ts';
 import {
   encodeDataBatch,
   encodeEpochStart,
   encodeSnapshot,
   encodeVotersBatch,
-} from '../../raft/raft-batches.ts';
-import type { RaftRequest, RaftResponse, VoterChangeMessage } from '../../raft/raft-messages.ts';
-import { newQuorumState, stepQuorum } from '../../raft/step-quorum.ts';
-import { VoterLog } from '../../raft/voter-log.ts';
+} from '../../raft/log/raft-batches.ts';
+import { nextDeadlineMs } from '../../raft/quorum/quorum-ticks.ts';
+import type {
+  ElectionState,
+  QuorumEffect,
+  QuorumEvent,
+  QuorumState,
+} from '../../raft/quorum/quorum-types.ts';
+import type {
+  RaftRequest,
+  RaftResponse,
+  VoterChangeMessage,
+} from '../../raft/quorum/raft-messages.ts';
+import { newQuorumState, stepQuorum } from '../../raft/quorum/step-quorum.ts';
+import { VoterLog } from '../../raft/voters/voter-log.ts';
 import {
   kraftVersions,
   staticVoter,
   type Voter,
   type VoterEndpoint,
-} from '../../raft/voter-set.ts';
+} from '../../raft/voters/voter-set.ts';
 import { MemoryRaftLog } from './memory-raft-log.ts';
 import { controlNames, formatElection, formatRequest, formatVoter } from './transcript-format.ts';
 

@@ -7,7 +7,7 @@ import { RequestRouter } from '../../broker/network/request-router.ts';
 import { SocketServer } from '../../broker/network/socket-server.ts';
 import { controllerRoutes } from '../../broker/routes.ts';
 import { votersCheckpoint, votersCheckpointName } from '../../cli/storage/voters-checkpoint.ts';
-import { emptyImage } from '../../controller/metadata-image.ts';
+import { emptyImage } from '../../controller/image/metadata-image.ts';
 import { MemoryFileSystem } from '../../host/virtual/memory-file-system.ts';
 import { SeededRandom } from '../../host/virtual/seeded-random.ts';
 import { VirtualClock } from '../../host/virtual/virtual-clock.ts';

@@ -1,8 +1,8 @@
 import { controlRecordTypeOf } from '../../protocol/records/control-records.ts';
 import type { RecordBatch } from '../../protocol/records/record-batch.ts';
-import type { ElectionState } from '../../raft/quorum-types.ts';
-import type { RaftRequest } from '../../raft/raft-messages.ts';
-import type { Voter } from '../../raft/voter-set.ts';
+import type { ElectionState } from '../../raft/quorum/quorum-types.ts';
+import type { RaftRequest } from '../../raft/quorum/raft-messages.ts';
+import type { Voter } from '../../raft/voters/voter-set.ts';
 
 /** Returns the names of the control records in a batch. */
 export function controlNames(batch: RecordBatch): string {

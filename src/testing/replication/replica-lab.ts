@@ -12,13 +12,13 @@ import type {
 import type { Partition } from '../../broker/replication/partition.ts';
 import { ReplicaManager } from '../../broker/replication/replica-manager.ts';
 import type { ReplicationRules } from '../../broker/replication/replication-rules.ts';
-import { MetadataDelta } from '../../controller/metadata-delta.ts';
-import { emptyImage, type MetadataImage } from '../../controller/metadata-image.ts';
+import { MetadataDelta } from '../../controller/image/metadata-delta.ts';
+import { emptyImage, type MetadataImage } from '../../controller/image/metadata-image.ts';
 import {
   decodeMetadataRecord,
   encodeMetadataRecord,
   type MetadataRecordInput,
-} from '../../controller/metadata-record.ts';
+} from '../../controller/image/metadata-record.ts';
 import { MemoryFileSystem } from '../../host/virtual/memory-file-system.ts';
 import { SeededRandom } from '../../host/virtual/seeded-random.ts';
 import { VirtualClock } from '../../host/virtual/virtual-clock.ts';

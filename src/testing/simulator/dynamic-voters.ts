@@ -2,7 +2,7 @@ import { type FileSystem, writeFileAtomically } from '../../base/file-system.ts'
 import { votersCheckpoint, votersCheckpointName } from '../../cli/storage/voters-checkpoint.ts';
 import { SeededRandom } from '../../host/virtual/seeded-random.ts';
 import { newUuid } from '../../protocol/uuid.ts';
-import type { Voter } from '../../raft/voter-set.ts';
+import type { Voter } from '../../raft/voters/voter-set.ts';
 import { workerName } from './story.ts';
 
 const listenerName = 'CONTROLLER';

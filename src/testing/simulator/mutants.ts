@@ -1,6 +1,6 @@
 import { kafkaReplicationRules } from '../../broker/replication/replication-rules.ts';
-import type { ReplicaProgress } from '../../raft/quorum-role.ts';
-import { correctRules } from '../../raft/quorum-rules.ts';
+import type { ReplicaProgress } from '../../raft/quorum/quorum-role.ts';
+import { correctRules } from '../../raft/quorum/quorum-rules.ts';
 import { kafkaCompactionRules } from '../../storage/cleaner/compaction-rules.ts';
 import type { ClusterDefects } from './cluster/cluster-world.ts';
 import { simulateCluster, simulateTransactions } from './cluster/simulate-cluster.ts';

@@ -2,10 +2,10 @@ import type { Disposable } from '../../base/disposable.ts';
 import { silentLogger } from '../../base/logger.ts';
 import { directoryName } from '../../base/paths.ts';
 import { noCodecs } from '../../protocol/records/compression.ts';
-import { DiskRaftLog } from '../../raft/disk-raft-log.ts';
-import { QuorumStateFile } from '../../raft/quorum-state-file.ts';
-import type { QuorumConfig } from '../../raft/quorum-types.ts';
-import { RaftClient } from '../../raft/raft-client.ts';
+import { RaftClient } from '../../raft/driver/raft-client.ts';
+import { DiskRaftLog } from '../../raft/log/disk-raft-log.ts';
+import { QuorumStateFile } from '../../raft/log/quorum-state-file.ts';
+import type { QuorumConfig } from '../../raft/quorum/quorum-types.ts';
 import {
   type CommittedBatch,
   type LeaderAndEpoch,

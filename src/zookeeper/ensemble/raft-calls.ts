@@ -14,11 +14,11 @@ import {
   fetchSnapshotRequest,
   fetchSnapshotResponse,
 } from '../../protocol/schemas/59-fetch-snapshot.ts';
-import type { RaftClient } from '../../raft/raft-client.ts';
-import type { RaftTransport } from '../../raft/raft-client-options.ts';
-import type { RaftRequest, RaftResponse } from '../../raft/raft-messages.ts';
-import * as wire from '../../raft/raft-wire-client.ts';
-import { RaftApis } from '../../raft/raft-wire-server.ts';
+import type { RaftClient } from '../../raft/driver/raft-client.ts';
+import type { RaftTransport } from '../../raft/driver/raft-client-options.ts';
+import type { RaftRequest, RaftResponse } from '../../raft/quorum/raft-messages.ts';
+import * as wire from '../../raft/wire/raft-wire-client.ts';
+import { RaftApis } from '../../raft/wire/raft-wire-server.ts';
 import { KeeperError } from '../wire/keeper-error.ts';
 import type { PeerLinks } from './peer-links.ts';
 

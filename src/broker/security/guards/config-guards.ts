@@ -1,4 +1,4 @@
-import { configResourceTypes } from '../../../controller/metadata-image.ts';
+import { configResourceTypes } from '../../../controller/image/metadata-image.ts';
 import { defaultErrorMessage, errorCodeOf } from '../../../protocol/error-codes.ts';
 import {
   describeConfigsRequest,

@@ -1,4 +1,4 @@
-import { topicById, topicByName } from '../../../controller/metadata-image.ts';
+import { topicById, topicByName } from '../../../controller/image/metadata-image.ts';
 import { defaultErrorMessage } from '../../../protocol/error-codes.ts';
 import type { MessageInput } from '../../../protocol/schema.ts';
 import {

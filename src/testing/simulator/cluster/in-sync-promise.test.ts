@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { MetadataDelta } from '../../../controller/metadata-delta.ts';
-import { emptyImage, type MetadataImage } from '../../../controller/metadata-image.ts';
+import { MetadataDelta } from '../../../controller/image/metadata-delta.ts';
+import { emptyImage, type MetadataImage } from '../../../controller/image/metadata-image.ts';
 import {
   decodeMetadataRecord,
   encodeMetadataRecord,
   type MetadataRecordInput,
-} from '../../../controller/metadata-record.ts';
+} from '../../../controller/image/metadata-record.ts';
 import { InSyncPromise } from './in-sync-promise.ts';
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAAEQ';

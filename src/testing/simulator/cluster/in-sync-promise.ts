@@ -2,7 +2,7 @@ import {
   type MetadataImage,
   type PartitionRegistration,
   topicByName,
-} from '../../../controller/metadata-image.ts';
+} from '../../../controller/image/metadata-image.ts';
 
 /**
  * Determines which acknowledged records Kafka may lose when machines lose power.

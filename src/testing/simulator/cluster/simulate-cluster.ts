@@ -1,4 +1,4 @@
-import { topicByName } from '../../../controller/metadata-image.ts';
+import { topicByName } from '../../../controller/image/metadata-image.ts';
 import {
   type Scenario,
   type SimulationOptions,

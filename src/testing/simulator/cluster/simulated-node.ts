@@ -2,7 +2,7 @@ import type { Logger } from '../../../base/logger.ts';
 import type { Random } from '../../../base/random.ts';
 import type { ReplicationRules } from '../../../broker/replication/replication-rules.ts';
 import { type RunningNode, startNode } from '../../../broker/start-node.ts';
-import { encodeBootstrapCheckpoint } from '../../../controller/bootstrap.ts';
+import { encodeBootstrapCheckpoint } from '../../../controller/features/bootstrap.ts';
 import { SeededRandom } from '../../../host/virtual/seeded-random.ts';
 import type { VirtualClock } from '../../../host/virtual/virtual-clock.ts';
 import type { VirtualNetwork } from '../../../host/virtual/virtual-network.ts';

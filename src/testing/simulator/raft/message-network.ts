@@ -1,7 +1,7 @@
 import { type Random, randomBelow } from '../../../base/random.ts';
 import type { Scheduler } from '../../../base/scheduler.ts';
 import type { VirtualProcess } from '../../../host/virtual/virtual-process.ts';
-import type { RaftRequest, RaftResponse } from '../../../raft/raft-messages.ts';
+import type { RaftRequest, RaftResponse } from '../../../raft/quorum/raft-messages.ts';
 
 /** What can happen to a message. Probabilities are in thousandths. */
 export interface MessageFaults {

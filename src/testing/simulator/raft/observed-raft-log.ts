@@ -1,5 +1,5 @@
 import { batchesOf } from '../../../protocol/records/record-batch.ts';
-import type { RaftLog } from '../../../raft/raft-log.ts';
+import type { RaftLog } from '../../../raft/log/raft-log.ts';
 
 /** A batch for the theorems: its place and a fingerprint of its content. */
 export interface LoggedBatch {

@@ -1,7 +1,7 @@
 import { batchesOf } from '../../../protocol/records/record-batch.ts';
-import type { QuorumRole } from '../../../raft/quorum-role.ts';
-import type { QuorumEffect } from '../../../raft/quorum-types.ts';
-import type { RaftRequest, RaftResponse } from '../../../raft/raft-messages.ts';
+import type { QuorumRole } from '../../../raft/quorum/quorum-role.ts';
+import type { QuorumEffect } from '../../../raft/quorum/quorum-types.ts';
+import type { RaftRequest, RaftResponse } from '../../../raft/quorum/raft-messages.ts';
 import { listed, type Story, workerName } from '../story.ts';
 import type { RaftLife } from './raft-machine.ts';
 

@@ -1,4 +1,4 @@
-import type { QuorumEffect } from '../../../raft/quorum-types.ts';
+import type { QuorumEffect } from '../../../raft/quorum/quorum-types.ts';
 import type { CommittedBatch, LoadedSnapshot } from '../../../raft/raft-listener.ts';
 import { CommittedNeverLost, type Placed } from '../theorems/committed-never-lost.ts';
 import { CommittedNeverReordered } from '../theorems/committed-never-reordered.ts';
