@@ -1,3 +1,4 @@
+import { labStarted, ticksReplaced } from '../islands/page-signals.ts';
 import { render } from 'preact';
 import type { Step } from '../../course/lesson.ts';
 import { stepTextsIn } from '../i18n/step-texts.ts';
@@ -45,7 +46,7 @@ export class Checklists {
       },
     });
     this.#followLearner();
-    document.addEventListener('lab:progress', () => void this.#readTicks());
+    ticksReplaced.listen(() => void this.#readTicks());
     void this.#readTicks();
   }
 
@@ -133,8 +134,9 @@ export class Checklists {
       if (key === 'Enter' || ctrlKey || metaKey) wake();
     };
     document.addEventListener('keydown', onKey, { capture: true });
-    for (const name of ['click', 'visibilitychange', 'lab:started'])
+    for (const name of ['click', 'visibilitychange'])
       document.addEventListener(name, wake, { capture: true });
+    labStarted.listen(wake);
     const observer = new MutationObserver(wake);
     for (const card of document.querySelectorAll('lesson-step'))
       observer.observe(card, { attributeFilter: ['data-current'] });

@@ -1,3 +1,4 @@
+import { stepChecked, solutionShown } from '../islands/page-signals.ts';
 import type { CheckOptions, CheckResult, Finding } from '../../course/check.ts';
 import type { Step } from '../../course/lesson.ts';
 import { withPassedStep } from '../../course/progress.ts';
@@ -195,8 +196,7 @@ export class StepController {
   /** Tells the class and the predictions. */
   #report(result: CheckResult): void {
     const output = (this.state.findings ?? []).map((each) => each?.output ?? '').join('\n');
-    const detail = { ...result, output, step: this.step.id };
-    document.dispatchEvent(new CustomEvent('lesson:checked', { detail }));
+    stepChecked.send({ ...result, output, step: this.step.id });
   }
 
   /** Says what happens now. After Stop, ends the action instead. */
@@ -216,5 +216,5 @@ function firstOpen(findings: readonly (Finding | undefined)[]): number {
 
 /** Tells the class before a solution runs. A learner could stop the run and then click Check. */
 function tellShown(step: string): void {
-  document.dispatchEvent(new CustomEvent('lesson:show-me', { detail: step }));
+  solutionShown.send(step);
 }

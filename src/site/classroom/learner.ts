@@ -1,5 +1,5 @@
+import { stepChecked, solutionShown, progressChanged } from '../islands/page-signals.ts';
 import { effect, signal } from '@preact/signals';
-import type { CheckResult } from '../../course/check.ts';
 import { solvedPlace } from '../drills/solved-place.ts';
 import { lang } from '../i18n/page-language.ts';
 import { watchCurrentStep } from '../islands/current-step.ts';
@@ -18,8 +18,8 @@ showClassControl();
 followInstructor();
 fileSync.start();
 if (lessonOfPage !== undefined) reportWork(lessonOfPage);
-document.addEventListener('progress:changed', (event) => {
-  if ((event as CustomEvent<string>).detail === solvedPlace.id) void reportDrills();
+progressChanged.listen((lesson) => {
+  if (lesson === solvedPlace.id) void reportDrills();
 });
 
 // After a sign-out, neither another tab nor the Back button may show the learner's lab.
@@ -44,9 +44,7 @@ async function reportDrills(): Promise<void> {
 }
 
 function reportWork(lesson: string): void {
-  document.addEventListener('lesson:checked', (event) => {
-    const { step, passed, found, expected } = (event as CustomEvent<CheckResult & { step: string }>)
-      .detail;
+  stepChecked.listen(({ step, passed, found, expected }) => {
     outbox.add({
       type: 'checked',
       lesson,
@@ -56,9 +54,7 @@ function reportWork(lesson: string): void {
       expected: expected.slice(0, 500),
     });
   });
-  document.addEventListener('lesson:show-me', (event) => {
-    outbox.add({ type: 'show-me', lesson, step: (event as CustomEvent<string>).detail });
-  });
+  solutionShown.listen((step) => outbox.add({ type: 'show-me', lesson, step }));
   const current = signal<string | null>(null);
   watchCurrentStep((step) => {
     current.value = step;

@@ -1,3 +1,4 @@
+import { appearanceChanged } from '../islands/page-signals.ts';
 import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { SharedScreen } from '../../classroom/messages/server-messages.ts';
@@ -5,6 +6,7 @@ import { terminalTheme } from '../lab/terminal/terminal-theme.ts';
 
 /** Shows a shared terminal. The server has removed everything from its text that does not draw. */
 export class ScreenViewer {
+  readonly #stopListening: () => void;
   readonly #terminal: Terminal;
 
   constructor(fontSize: number, onKeys: (keys: string) => void) {
@@ -18,7 +20,7 @@ export class ScreenViewer {
       theme: terminalTheme(),
     });
     this.#terminal.onData(onKeys);
-    document.addEventListener('appearancechange', this.#refreshTheme);
+    this.#stopListening = appearanceChanged.listen(this.#refreshTheme);
   }
 
   /** The element must be in the page. */
@@ -41,7 +43,7 @@ export class ScreenViewer {
   }
 
   dispose(): void {
-    document.removeEventListener('appearancechange', this.#refreshTheme);
+    this.#stopListening();
     this.#terminal.dispose();
   }
 

@@ -1,3 +1,4 @@
+import { labWanted } from '../islands/page-signals.ts';
 import { appMachine } from '../../drills/places.ts';
 import { fill } from '../../ui/translate.ts';
 import type { DrillTexts } from './drill-texts.ts';
@@ -12,7 +13,7 @@ export function Command({
 }) {
   const run = async () => {
     const { pageLab } = await import('../playground/page-lab.ts');
-    document.dispatchEvent(new CustomEvent('lab:reveal'));
+    labWanted.send();
     const place = { machine: appMachine, terminal: 1 };
     // The lab's panel shows why a start has failed.
     pageLab()

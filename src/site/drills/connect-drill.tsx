@@ -1,5 +1,5 @@
+import { stepChecked } from '../islands/page-signals.ts';
 import { render } from 'preact';
-import type { CheckResult } from '../../course/check.ts';
 import { appMachine } from '../../drills/places.ts';
 import { faultIds } from '../../drills/seed.ts';
 import { fill, textsIn } from '../../ui/translate.ts';
@@ -35,8 +35,8 @@ place('another').addEventListener('click', async () => {
   location.assign(`?seed=${await otherSeed()}`);
 });
 
-document.addEventListener('lesson:checked', async (event) => {
-  if (!(event as CustomEvent<CheckResult>).detail.passed || isDebriefed) return;
+stepChecked.listen(async ({ passed }) => {
+  if (!passed || isDebriefed) return;
   await addSolved(drill.faultId);
   await endDrill();
   place('debrief').scrollIntoView({ block: 'start' });

@@ -1,3 +1,4 @@
+import { labWanted } from './page-signals.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
 import { runCommand } from './run-command.ts';
@@ -14,13 +15,13 @@ export function connectCommands(lab: LabHandle, context: LessonContext): void {
   for (const file of document.querySelectorAll<HTMLElement>('lab-file')) {
     file.querySelector('button')?.addEventListener('click', () => {
       const { machine = '', path = '' } = file.dataset;
-      document.dispatchEvent(new CustomEvent('lab:reveal'));
+      labWanted.send();
       void lab.openFile(machine, path);
     });
   }
   for (const page of document.querySelectorAll<HTMLElement>('lab-page')) {
     page.querySelector('button')?.addEventListener('click', () => {
-      document.dispatchEvent(new CustomEvent('lab:reveal'));
+      labWanted.send();
       void lab.openPage(page.dataset['url'] ?? '');
     });
   }

@@ -1,3 +1,4 @@
+import { labStarting, labStarted, labFailed } from './page-signals.ts';
 import type { Signal } from '../../base/program.ts';
 import type { Advice } from '../../course/advice.ts';
 import type { CheckOptions, CheckResult, ExecResult } from '../../course/check.ts';
@@ -168,20 +169,20 @@ export class LabHandle {
   }
 
   async #start(): Promise<RunningLab> {
-    document.dispatchEvent(new CustomEvent('lab:starting'));
+    labStarting.send();
     try {
       if (document.documentElement.matches('.is-too-old'))
         throw new Error(this.#context.text.oldBrowser);
       const { startLab } = await import('../lab/lab-app.ts');
       const app = await startLab(this.#context);
       this.#running = app;
-      document.dispatchEvent(new CustomEvent('lab:started'));
+      labStarted.send();
       this.#markReady();
       return app;
     } catch (error) {
       this.#starting = undefined;
       const reason = error instanceof Error ? error.message : String(error);
-      document.dispatchEvent(new CustomEvent('lab:failed', { detail: reason }));
+      labFailed.send(reason);
       throw error;
     }
   }

@@ -1,3 +1,4 @@
+import { labWanted } from './page-signals.ts';
 import type { OutputMark } from '../lab/running-lab.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
@@ -8,7 +9,7 @@ export function connectMarks(lab: LabHandle, context: LessonContext): void {
   for (const mark of document.querySelectorAll<HTMLElement>('[data-mark]')) {
     mark.addEventListener('click', (event) => {
       event.preventDefault();
-      document.dispatchEvent(new CustomEvent('lab:reveal'));
+      labWanted.send();
       const show = mark.dataset['code'] === undefined ? showOutput : showCode;
       // The lab's panel shows why a start has failed.
       show(mark, lab, context).catch(() => undefined);

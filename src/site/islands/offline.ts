@@ -1,3 +1,4 @@
+import { labStarting, labStarted, labFailed } from './page-signals.ts';
 import { siteUrl } from '../site-url.ts';
 
 /** Settles when no lab is starting. Its start needs the processor and the network more. */
@@ -10,10 +11,10 @@ let labStart: Promise<unknown> = Promise.resolve();
  */
 export function keepForOffline(): void {
   if (import.meta.env.DEV) return;
-  document.addEventListener('lab:starting', () => {
+  labStarting.listen(() => {
     labStart = new Promise((resolve) => {
-      for (const type of ['lab:started', 'lab:failed'])
-        document.addEventListener(type, resolve, { once: true });
+      labStarted.listen(resolve, { once: true });
+      labFailed.listen(resolve, { once: true });
     });
   });
   addEventListener('load', () => void whenIdle().then(keep), { once: true });

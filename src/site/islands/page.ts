@@ -1,3 +1,4 @@
+import { appearanceChanged } from './page-signals.ts';
 import { removeEndedDisks } from '../../runtime/disk/disk-leftovers.ts';
 import { readClassToken } from '../classroom/class-token.ts';
 import { connectSiteBar } from '../frame/site-bar.ts';
@@ -15,7 +16,7 @@ document.querySelector('[data-appearance-toggle]')?.addEventListener('click', ()
   } catch {
     // Without storage, the choice is kept only for this page.
   }
-  document.dispatchEvent(new Event('appearancechange'));
+  appearanceChanged.send();
 });
 
 function isDark(): boolean {

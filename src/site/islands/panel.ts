@@ -1,3 +1,4 @@
+import { labStarting, labFailed, labWanted, commandRun } from './page-signals.ts';
 import { fill } from '../../ui/translate.ts';
 import { keepingPlace, watchClicks } from './keep-place.ts';
 import type { LabHandle } from './lab-handle.ts';
@@ -20,7 +21,7 @@ export function connectPanel(lab: LabHandle, { text }: LessonContext): void {
   panel.querySelector('[data-action="close"]')?.addEventListener('click', closeLab);
   followHistory();
   watchClicks();
-  document.addEventListener('lab:starting', () => {
+  labStarting.listen(() => {
     keepingPlace(() => {
       document.documentElement.classList.add('has-lab');
       // On a small screen, commands show their output in the text.
@@ -31,8 +32,7 @@ export function connectPanel(lab: LabHandle, { text }: LessonContext): void {
     setStatus(panel, `${text.starting} …`);
     panel.querySelector('.lab-failure')?.remove();
   });
-  document.addEventListener('lab:failed', (event) => {
-    const reason = event instanceof CustomEvent ? String(event.detail) : '';
+  labFailed.listen((reason) => {
     setStatus(panel, text.lab);
     openLab();
     const failure = document.createElement('p');
@@ -45,8 +45,8 @@ export function connectPanel(lab: LabHandle, { text }: LessonContext): void {
       startButton.textContent = text.tryAgain;
     }
   });
-  document.addEventListener('lab:reveal', openLab);
-  document.addEventListener('lab:command', () => isSheet.matches || openLab());
+  labWanted.listen(openLab);
+  commandRun.listen(() => isSheet.matches || openLab());
 }
 
 function setStatus(panel: HTMLElement, status: string): void {

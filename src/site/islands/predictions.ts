@@ -1,3 +1,4 @@
+import { runsChanged, failoverMeasured, stepChecked } from './page-signals.ts';
 import {
   measureCheck,
   measureRuns,
@@ -49,20 +50,16 @@ function connectPrediction(
   });
   const { measure } = prediction;
   if ('run' in measure) {
-    document.addEventListener('lab:runs', () => {
+    runsChanged.listen(() => {
       // Runs from before the guess do not count.
       const guessedAtMs = state?.guessedAtMs ?? Number.POSITIVE_INFINITY;
       const runs = readRuns(lesson.id).filter(({ endedAtMs }) => guessedAtMs <= endedAtMs);
       measured(measureRuns(measure, runs));
     });
   } else if ('check' in measure) {
-    document.addEventListener('lesson:checked', (event) => {
-      if (event instanceof CustomEvent) measured(measureCheck(measure, event.detail));
-    });
+    stepChecked.listen((checked) => measured(measureCheck(measure, checked)));
   } else {
-    document.addEventListener('lab:measured', (event) => {
-      if (!(event instanceof CustomEvent)) return;
-      const durationMs: number | undefined = event.detail[measure.cluster];
+    failoverMeasured.listen(({ [measure.cluster]: durationMs }) => {
       measured(durationMs === undefined ? undefined : durationMs / 1000);
     });
   }

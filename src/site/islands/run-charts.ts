@@ -1,3 +1,4 @@
+import { runsChanged } from './page-signals.ts';
 import type { PerfRun } from '../../course/perf-run.ts';
 import { copyText } from './copy-text.ts';
 import type { LessonContext } from './lesson-context.ts';
@@ -20,7 +21,7 @@ export function connectCharts({ lesson, text }: LessonContext): void {
     chart.querySelector('[data-action="clear"]')?.addEventListener('click', () => {
       clearRuns(lesson.id, kind);
     });
-    document.addEventListener('lab:runs', draw);
+    runsChanged.listen(draw);
     draw();
   }
 }

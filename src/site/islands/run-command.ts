@@ -1,3 +1,4 @@
+import { labWanted, commandRun } from './page-signals.ts';
 import { fill } from '../../ui/translate.ts';
 import type { CommandResult, RunOutcome, TerminalCommand } from '../lab/running-lab.ts';
 import { isSetupLine } from '../lab/terminal/shell-place.ts';
@@ -30,7 +31,7 @@ export async function runCommand(run: CommandRun, wish?: 'interrupt' | 'elsewher
   const earlier = allBefore(command, 'lab-command').filter(
     (each) => terminalOf(each) === terminalOf(command),
   );
-  document.dispatchEvent(new CustomEvent('lab:command'));
+  commandRun.send();
   say(command, isInText ? fill(text.runningIn, { machine }) : '');
   try {
     const outcome = await lab.runInTerminal({
@@ -122,7 +123,7 @@ function showOutput({ command, context }: CommandRun, { output }: CommandResult)
 }
 
 function openLab(): void {
-  document.dispatchEvent(new CustomEvent('lab:reveal'));
+  labWanted.send();
 }
 
 function say(command: HTMLElement, words: string): void {

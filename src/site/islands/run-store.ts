@@ -1,3 +1,4 @@
+import { runsChanged } from './page-signals.ts';
 import type { PerfRun } from '../../course/perf-run.ts';
 import { storageName } from '../site-url.ts';
 
@@ -33,5 +34,5 @@ function write(lessonId: string, runs: readonly KeptRun[]): void {
   } catch {
     // The storage is full or blocked. The charts show the runs that were stored before.
   }
-  document.dispatchEvent(new CustomEvent('lab:runs'));
+  runsChanged.send();
 }

@@ -1,3 +1,4 @@
+import { labStarting, ticksReplaced } from './page-signals.ts';
 import { passedSteps } from '../../course/progress.ts';
 import type { Checklists } from '../checklist/checklists.tsx';
 import { placePopups } from '../checklist/folding.ts';
@@ -35,8 +36,8 @@ export function connectSteps(lab: LabHandle, context: LessonContext): void {
   watchCurrentStep((step) => {
     for (const card of cards) card.toggleAttribute('data-current', card.dataset['step'] === step);
   });
-  document.addEventListener('lab:starting', () => void load());
-  document.addEventListener('lab:progress', () => void showProgress(context));
+  labStarting.listen(() => void load());
+  ticksReplaced.listen(() => void showProgress(context));
   void showProgress(context);
 }
 

@@ -1,3 +1,4 @@
+import { labBooted } from './page-signals.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import type { Sandbox } from '../../runtime/provider.ts';
 import type { LessonContext } from './lesson-context.ts';
@@ -16,9 +17,9 @@ export function connectTopicDrawings({ text }: LessonContext): void {
       const control = await sandbox.control();
       watch = control.watchTopic(topic, (report) => drawTopic(place, { report, text }));
     };
-    document.addEventListener('lab:booted', (event) => {
+    labBooted.listen((sandbox) => {
       // If the lab cannot be watched, the drawing stays empty.
-      follow((event as CustomEvent<Sandbox>).detail).catch(() => undefined);
+      follow(sandbox).catch(() => undefined);
     });
   }
 }

@@ -1,3 +1,4 @@
+import { labFailed } from './page-signals.ts';
 import { siteUrl } from '../site-url.ts';
 
 const lookEveryMs = 60_000;
@@ -15,7 +16,7 @@ export function watchForUpdate(): void {
     if (await isBuildGone()) notice.hidden = false;
   };
   addEventListener('vite:preloadError', look);
-  document.addEventListener('lab:failed', look);
+  labFailed.listen(look);
   document.addEventListener('visibilitychange', look);
   // Workers do not report a missing file to the page.
   setInterval(look, lookEveryMs);

@@ -1,3 +1,4 @@
+import { labBooted, ticksReplaced } from '../islands/page-signals.ts';
 import type { ExecResult } from '../../course/check.ts';
 import {
   emptyProgress,
@@ -139,7 +140,7 @@ class LabApp implements RunningLab, StepsLab {
     this.steps.passed = new Set(restored && passedSteps(progress, lesson.lab.formerSteps));
     setStatus(statusText(sandbox, text));
     requireElement('[data-idle]').hidden = true;
-    document.dispatchEvent(new CustomEvent('lab:booted', { detail: sandbox }));
+    labBooted.send(sandbox);
     requireElement('[data-work]').hidden = false;
     const screens = restored ? takeScreens(this.#slot.id) : {};
     await this.terminals.attach(sandbox, screens, this.#panes.terminalsOfStep);
@@ -276,7 +277,7 @@ class LabApp implements RunningLab, StepsLab {
     clearRuns(lesson.id);
     new Drafts(lesson.id).dropAll();
     await this.boot();
-    document.dispatchEvent(new CustomEvent('lab:progress'));
+    ticksReplaced.send();
     this.#notes.show({ text: text.resetDone });
   }
 

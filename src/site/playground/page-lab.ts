@@ -1,9 +1,10 @@
+import { labBooted, labWanted } from '../islands/page-signals.ts';
 import type { Sandbox } from '../../runtime/provider.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
 
 let sandbox: Sandbox | undefined;
-document.addEventListener('lab:booted', (event) => {
-  sandbox = (event as CustomEvent<Sandbox>).detail;
+labBooted.listen((booted) => {
+  sandbox = booted;
 });
 
 /** Returns `window.lab`, which the scripts of a lesson have made. */
@@ -36,7 +37,7 @@ export function drawnTopics(): readonly string[] {
 
 /** Runs a command where the visitor sees it, and resolves with its exit code. A busy terminal is left alone. */
 export async function runShown(command: string): Promise<number> {
-  document.dispatchEvent(new CustomEvent('lab:reveal'));
+  labWanted.send();
   const outcome = await pageLab().runInTerminal({
     machine: 'worker1',
     terminal: 1,

@@ -1,3 +1,4 @@
+import { draftLost } from '../islands/page-signals.ts';
 import { storageName } from '../site-url.ts';
 import { flushTab, heldLab } from './flush.ts';
 import { isOpenElsewhere } from './open-slots.ts';
@@ -38,7 +39,7 @@ export class Drafts {
     // An older draft must not stay if this one does not fit.
     withStorage((storage) => storage.removeItem(key));
     if (!write(key, text) && withStorage(() => true))
-      document.dispatchEvent(new CustomEvent('work:draft-lost', { detail: nameOf(fileId) }));
+      draftLost.send(nameOf(fileId));
   }
 
   /** Leaves another tab's draft alone. */

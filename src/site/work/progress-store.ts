@@ -1,3 +1,4 @@
+import { progressChanged, progressForgotten } from '../islands/page-signals.ts';
 import { emptyProgress, joinProgress, type LessonProgress } from '../../course/progress.ts';
 import { settled } from '../../runtime/indexed-requests.ts';
 import { inTransaction } from './progress-database.ts';
@@ -57,7 +58,7 @@ export function changeProgress(lesson: LessonVersion, change: Change): Promise<b
       changes: [...(pending.get(lesson.id)?.changes ?? []), change],
     });
     const isStored = await write([]).catch(() => false);
-    announce('progress:changed', lesson.id);
+    progressChanged.send(lesson.id);
     return isStored;
   });
 }
@@ -68,7 +69,7 @@ export function changeLessons(
 ): Promise<void> {
   return inTurn(async () => {
     if (!(await write(changes))) throw new DOMException('The storage is blocked.', 'SecurityError');
-    for (const [{ id }] of changes) announce('progress:changed', id);
+    for (const [{ id }] of changes) progressChanged.send(id);
   });
 }
 
@@ -126,13 +127,9 @@ export function lessonsWithProgress(): Promise<readonly string[]> {
 export function forgetProgress(lessonId: string): Promise<void> {
   return inTurn(async () => {
     pending.delete(lessonId);
-    announce('progress:forgotten', lessonId);
+    progressForgotten.send(lessonId);
     await inTransaction('readwrite', (store) => settled(store.delete(keysOf(lessonId))));
   });
-}
-
-function announce(type: string, lessonId: string): void {
-  globalThis.document?.dispatchEvent(new CustomEvent(type, { detail: lessonId }));
 }
 
 function keysOf(lessonId: string): IDBKeyRange {

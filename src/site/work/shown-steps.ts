@@ -1,3 +1,4 @@
+import { solutionShown } from '../islands/page-signals.ts';
 import { storageName } from '../site-url.ts';
 import { type LessonVersion, readProgress } from './progress-store.ts';
 import { withStorage } from './tab.ts';
@@ -10,9 +11,9 @@ export function recordShownSteps(lesson: LessonVersion): void {
     if (!Object.hasOwn((await readProgress(lesson)).passedAtMs, step))
       markShown(`${lesson.id}#${step}`);
   };
-  document.addEventListener('lesson:show-me', (event) => {
+  solutionShown.listen((step) => {
     // Without storage, there are no ticks to hand in either.
-    record((event as CustomEvent<string>).detail).catch(() => undefined);
+    record(step).catch(() => undefined);
   });
 }
 

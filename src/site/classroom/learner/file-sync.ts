@@ -1,9 +1,9 @@
+import { labStarted, progressChanged, progressForgotten, fileDeleted, filesArrived, type Deletion } from '../../islands/page-signals.ts';
 import { effect, signal } from '@preact/signals';
 import { parseJson } from '../../../base/parse-json.ts';
 import type { SavedLesson } from '../../../classroom/work/saved-files.ts';
 import { isLessonId, lessonBytesMax } from '../../../classroom/work/work-limits.ts';
 import { fill } from '../../../ui/translate.ts';
-import type { Deletion } from '../../lab/keeping/file-keeper.ts';
 import { storageName } from '../../site-url.ts';
 import { type FileList, filesOf, listOf } from '../../work/file-list.ts';
 import {
@@ -46,15 +46,13 @@ class FileSync {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   start(): void {
-    document.addEventListener('progress:changed', () => this.#runIn(settleMs));
-    document.addEventListener('progress:forgotten', (event) => {
+    progressChanged.listen(() => this.#runIn(settleMs));
+    progressForgotten.listen((lesson) => {
       if (!membership.isSigningOut)
-        remember((event as CustomEvent<string>).detail, { isReset: true });
+        remember(lesson, { isReset: true });
     });
-    document.addEventListener('lab:deleted', (event) =>
-      rememberDeletion((event as CustomEvent<Deletion>).detail),
-    );
-    document.addEventListener('lab:started', () => this.#runIn(0));
+    fileDeleted.listen(rememberDeletion);
+    labStarted.listen(() => this.#runIn(0));
     effect(() => {
       if (membership.savedVersions.value !== undefined) this.#runIn(0);
     });
@@ -170,7 +168,7 @@ async function changeFiles(
   change: (progress: StoredProgress) => StoredProgress,
 ): Promise<void> {
   await changeLessons([[{ id, contentHash: '' }, change]]);
-  document.dispatchEvent(new Event('work:incoming'));
+  filesArrived.send();
 }
 
 export function namesOf(keys: readonly string[]): string {

@@ -1,3 +1,4 @@
+import { ticksReplaced } from '../../islands/page-signals.ts';
 import { isLessonId } from '../../../classroom/work/work-limits.ts';
 import { changeProgress, lessonsWithProgress, readProgress } from '../../work/progress-store.ts';
 import { markShown } from '../../work/shown-steps.ts';
@@ -25,7 +26,7 @@ export async function takeTicks({ passed, helped }: Results): Promise<void> {
     isStored &&= isKept;
   }
   if (isStored) storeClassItem('ticks', passed.join(' '));
-  document.dispatchEvent(new Event('lab:progress'));
+  ticksReplaced.send();
 }
 
 /** Returns the steps that have passed in this browser, as `<lesson>#<step>`. Drills report themselves. */

@@ -1,3 +1,4 @@
+import { fileDeleted, filesArrived } from '../../islands/page-signals.ts';
 import { FileError } from '../../../base/file-system.ts';
 import {
   type SavedFiles,
@@ -15,13 +16,6 @@ import {
   readProgress,
   type StoredProgress,
 } from '../../work/progress-store.ts';
-
-/** The detail of the event `lab:deleted`, about a file or a folder. */
-export interface Deletion {
-  readonly lessonId: string;
-  readonly machine: string;
-  readonly path: string;
-}
 
 /** A text file, or why there is none. `other` is too large or not text. */
 type Content = { readonly text: string } | 'missing' | 'directory' | 'other';
@@ -59,8 +53,7 @@ export class FileKeeper {
       }
     }
     const onChange = () => this.flush().catch(() => undefined);
-    document.addEventListener('work:incoming', onChange);
-    this.#stops.push(() => document.removeEventListener('work:incoming', onChange));
+    this.#stops.push(filesArrived.listen(onChange));
   }
 
   /** Applies the saves that the last page has logged, takes the lease and copies what that page has missed. */
@@ -185,8 +178,7 @@ export class FileKeeper {
   /** Keeps the class from bringing the old text back. */
   #noteGone(key: string): void {
     delete this.#hashes[key];
-    const detail: Deletion = { lessonId: this.#lesson.id, ...placeOf(key) };
-    document.dispatchEvent(new CustomEvent('lab:deleted', { detail }));
+    fileDeleted.send({ lessonId: this.#lesson.id, ...placeOf(key) });
   }
 
   /** Writes the files from another computer to the machines. */

@@ -1,3 +1,4 @@
+import { draftLost } from '../../islands/page-signals.ts';
 import type { KeepingState, Sandbox } from '../../../runtime/provider.ts';
 import { fill, textsIn } from '../../../ui/translate.ts';
 import type { Strings } from '../../i18n/en.ts';
@@ -53,11 +54,7 @@ export class LabKeeping implements HeldLab {
   constructor(lab: KeptLab) {
     this.#lab = lab;
     holdLab(this);
-    document.addEventListener('work:draft-lost', (event) => {
-      lab.notes.show({
-        text: fill(words.draftLost, { name: (event as CustomEvent<string>).detail }),
-      });
-    });
+    draftLost.listen((name) => lab.notes.show({ text: fill(words.draftLost, { name }) }));
     addEventListener('pagehide', () => this.#keepScreens());
     // A phone ends a hidden page without another event.
     document.addEventListener('visibilitychange', () => {

@@ -1,3 +1,4 @@
+import { labWanted } from '../../islands/page-signals.ts';
 import { drawingOfPane, findTerminal, topicOfPane } from '../../../course/panes.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
 import { textsIn } from '../../../ui/translate.ts';
@@ -94,7 +95,7 @@ export class LabPanes {
 
   /** If the file cannot be edited, the lab says why. */
   async openFile(machine: string, path: string, how?: EditHow): Promise<void> {
-    document.dispatchEvent(new CustomEvent('lab:reveal'));
+    labWanted.send();
     await this.settled();
     await this.editor()
       .then((editor) => editor.open(machine, path, how))
@@ -102,7 +103,7 @@ export class LabPanes {
   }
 
   async openPage(url: string): Promise<void> {
-    document.dispatchEvent(new CustomEvent('lab:reveal'));
+    labWanted.send();
     await this.reveal('preview');
     this.workbench.pane('preview')?.open?.(url);
   }

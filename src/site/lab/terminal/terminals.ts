@@ -1,3 +1,4 @@
+import { labStarted } from '../../islands/page-signals.ts';
 import { effect } from '@preact/signals';
 import { findTerminal, terminalId } from '../../../course/panes.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
@@ -90,7 +91,7 @@ export class Terminals implements LabTerminals {
     const load = () => {
       for (const view of this.#views.values()) void view.loadWidths();
     };
-    document.addEventListener('lab:started', () => setTimeout(load), { once: true });
+    labStarted.listen(() => setTimeout(load), { once: true });
   }
 
   async #firstPrompt(): Promise<void> {

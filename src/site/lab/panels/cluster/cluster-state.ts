@@ -1,3 +1,4 @@
+import { failoverMeasured, type Measured } from '../../../islands/page-signals.ts';
 import { batch, signal } from '@preact/signals';
 import type {
   ClusterEvent,
@@ -13,12 +14,6 @@ export type TimelineEntry = { readonly id: number } & (
   | { readonly event?: undefined; readonly action: DoneAction }
   | { readonly event: ClusterEvent; readonly action: DoneAction | undefined }
 );
-
-/** The last failure: how long the quorum had no leader, and how long producers waited. */
-export interface Measured {
-  readonly election?: number | undefined;
-  readonly pause?: number | undefined;
-}
 
 const entriesMax = 100;
 
@@ -78,7 +73,7 @@ export class ClusterState {
 
   #publish(detail: Measured, kept: Measured | undefined): void {
     this.measured.value = { ...kept, ...detail };
-    document.dispatchEvent(new CustomEvent('lab:measured', { detail }));
+    failoverMeasured.send(detail);
   }
 }
 

@@ -1,3 +1,4 @@
+import { type Measured } from '../../../islands/page-signals.ts';
 import type { VNode } from 'preact';
 import {
   askedPartitionsMax,
@@ -8,7 +9,7 @@ import {
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { clockText, durationText } from '../duration.ts';
-import { type ClusterState, isAnswered, type Measured } from './cluster-state.ts';
+import { type ClusterState, isAnswered } from './cluster-state.ts';
 import { eventText } from './event-text.ts';
 
 /** Summarizes the cluster in two lines. Says clearly what is unknown. Screen readers read the newest event. */

@@ -1,0 +1,68 @@
+// What the parts of a page tell each other. They load at different times and do not import each other.
+import type { CheckResult } from '../../course/check.ts';
+import type { Sandbox } from '../../runtime/provider.ts';
+
+/** It travels as a DOM event of its name, so a course's own scripts can listen too. */
+class PageSignal<Value = void> {
+  readonly #name: string;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  send(detail: Value): void {
+    // The store of progress also runs outside a page.
+    globalThis.document?.dispatchEvent(new CustomEvent(this.#name, { detail }));
+  }
+
+  /** Returns the function that stops listening. */
+  listen(listener: (value: Value) => unknown, options?: AddEventListenerOptions): () => void {
+    const onEvent = (event: Event) => listener((event as CustomEvent<Value>).detail);
+    document.addEventListener(this.#name, onEvent, options);
+    return () => document.removeEventListener(this.#name, onEvent);
+  }
+}
+
+export interface CheckedStep extends CheckResult {
+  readonly step: string;
+  readonly output: string;
+}
+
+/** The times of the cluster's last failover, in milliseconds. */
+export interface Measured {
+  readonly election?: number | undefined;
+  readonly pause?: number | undefined;
+}
+
+export interface Deletion {
+  readonly lessonId: string;
+  readonly machine: string;
+  readonly path: string;
+}
+
+export const labStarting = new PageSignal('lab:starting');
+/** The machines run. Sent again after each reset. */
+export const labBooted = new PageSignal<Sandbox>('lab:booted');
+export const labStarted = new PageSignal('lab:started');
+/** With the reason. */
+export const labFailed = new PageSignal<string>('lab:failed');
+/** The learner has asked for something that only the lab can show. */
+export const labWanted = new PageSignal('lab:reveal');
+export const commandRun = new PageSignal('lab:command');
+export const runsChanged = new PageSignal('lab:runs');
+export const failoverMeasured = new PageSignal<Measured>('lab:measured');
+export const stepChecked = new PageSignal<CheckedStep>('lesson:checked');
+/** With the step's id. Sent before its solution runs. */
+export const solutionShown = new PageSignal<string>('lesson:show-me');
+/** A reset or the class has changed the ticks, and not a check. */
+export const ticksReplaced = new PageSignal('lab:progress');
+/** With the lesson's id. */
+export const progressChanged = new PageSignal<string>('progress:changed');
+/** With the lesson's id. */
+export const progressForgotten = new PageSignal<string>('progress:forgotten');
+export const fileDeleted = new PageSignal<Deletion>('lab:deleted');
+/** The store has received files from another computer. */
+export const filesArrived = new PageSignal('work:incoming');
+/** With the name of the file whose unsaved text did not fit into the storage. */
+export const draftLost = new PageSignal<string>('work:draft-lost');
+export const appearanceChanged = new PageSignal('appearancechange');
