@@ -8,6 +8,7 @@ import {
   type ProbeContext,
   probeOf,
 } from './named-checks.ts';
+import { panels, singlePanes } from './panes.ts';
 import type { Prediction } from './prediction.ts';
 import { measureSchema, predictionWordsSchema } from './prediction-schema.ts';
 import { programCheckSchema } from './program-check.ts';
@@ -91,7 +92,7 @@ const stepSchema = z.strictObject({
     .max(6)
     .optional()
     .describe(
-      'The panes that the step shows: terminals by role or machine, editor, cluster, frames, preview, topology, or a live drawing: topic:NAME, group:NAME, replicas:TOPIC, segments:TOPIC, table:TOPIC, transactions:TOPIC, windows:APPLICATION. Default: those that its text uses.',
+      `The panes that the step shows: terminals by role or machine, ${singlePanes.join(', ')}, or a live drawing: topic:NAME, group:NAME, replicas:TOPIC, segments:TOPIC, table:TOPIC, transactions:TOPIC, windows:APPLICATION. Default: those that its text uses.`,
     ),
   checks: z.record(id, checkSchema),
   mistakes: z
@@ -152,10 +153,7 @@ export const labFileSchema = z.strictObject({
     .default([])
     .describe('The files that the editor opens first.'),
   runtime: z.enum(['in-tab', 'webcontainer']).optional().describe('Default: the course’s.'),
-  panels: z
-    .array(z.enum(['cluster', 'frames', 'preview', 'topology']))
-    .default([])
-    .describe('Panels that open with the lab.'),
+  panels: z.array(z.enum(panels)).default([]).describe('Panels that open with the lab.'),
   preview: z
     .url()
     .optional()

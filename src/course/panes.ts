@@ -1,7 +1,10 @@
 import { unknownName } from './schema-mistake.ts';
 
+/** The panels. `site/lab/panels/open-panel.ts` finds the code and the title of each by its name. */
+export const panels = ['cluster', 'frames', 'topology', 'preview'] as const;
+
 /** The panes that exist once in a lab. */
-export const singlePanes = ['editor', 'cluster', 'frames', 'preview', 'topology'] as const;
+export const singlePanes = ['editor', ...panels] as const;
 
 /** The part of `lab.yaml` that gives terminals their names. */
 export interface TerminalRoles {

@@ -2,20 +2,26 @@ import { z } from 'zod';
 import type { CourseConfig, CourseOptions } from '../course/course-config.ts';
 import { wordsSchema } from '../course/lesson.ts';
 import { mistakeIn } from '../course/schema-mistake.ts';
-import { en } from '../site/i18n/en.ts';
-import { siteEn } from '../site/i18n/site-words.ts';
-import { stepEn } from '../site/i18n/step-words.ts';
+import { catalogues } from '../site/i18n/catalogues.ts';
 import { AuthorError } from '../site/lessons/author-error.ts';
+import { textsByName } from '../ui/translate.ts';
 
 const language = z
   .string()
   .regex(/^[a-z]{2,3}(-[A-Za-z]{2,4})?$/, 'expected a language such as en, zh or pt-BR');
 
-const texts = z.strictObject(
-  Object.fromEntries(
-    Object.keys({ ...en, ...siteEn, ...stepEn }).map((name) => [name, z.string().optional()]),
-  ),
+/** The English texts that a course can replace, by name. */
+export const ourTexts: Readonly<Record<string, string>> = Object.assign(
+  {},
+  ...catalogues.map(textsByName),
 );
+
+const texts = z
+  .strictObject(
+    Object.fromEntries(Object.keys(ourTexts).map((name) => [name, z.string().optional()])),
+  )
+  // Two released names stand for the ones that are shown.
+  .transform((own) => ({ conditionsDone: own['checksDone'], showHint: own['hintHere'], ...own }));
 
 const optionsSchema = z.strictObject({
   title: z.string().min(1),

@@ -1,5 +1,5 @@
 import { language, type Session, session } from './page-state.ts';
-import { errorWords } from './texts/error-words.ts';
+import { errorWords } from './texts/error-texts.ts';
 
 export const retryMs = 1_000;
 /** A connection that is silent for this long is taken as broken. */

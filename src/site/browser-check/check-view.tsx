@@ -1,8 +1,9 @@
 import { course } from 'virtual:brokerlab/course';
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { browserCheckTexts } from '../i18n/browser-check-texts.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { copyText } from '../islands/copy-text.ts';
 import { loadProvider } from '../lab/boot.ts';

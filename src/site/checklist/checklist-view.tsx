@@ -2,12 +2,12 @@ import type { VNode } from 'preact';
 import type { Finding } from '../../course/check.ts';
 import type { Step } from '../../course/lesson.ts';
 import { fill } from '../../ui/translate.ts';
-import type { Strings } from '../i18n/en.ts';
-import type { StepWords } from '../i18n/step-words.ts';
+import type { LessonTexts } from '../i18n/lesson-en.ts';
+import type { StepTexts } from '../i18n/step-texts.ts';
 import { InlineCode } from './inline-code.tsx';
 import type { StepState } from './step-state.ts';
 
-type Words = Strings & StepWords;
+type Words = LessonTexts & StepTexts;
 
 export interface ChecklistProps {
   readonly step: Step;

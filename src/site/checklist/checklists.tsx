@@ -1,9 +1,10 @@
-import { labStarted, ticksReplaced } from '../islands/page-signals.ts';
 import { render } from 'preact';
 import type { Step } from '../../course/lesson.ts';
-import { stepTextsIn } from '../i18n/step-texts.ts';
+import { textsIn } from '../i18n/course-texts.ts';
+import { stepTexts } from '../i18n/step-texts.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
+import { labStarted, ticksReplaced } from '../islands/page-signals.ts';
 import { Details, isComplete, isShortResult, StatusLine, Summary } from './checklist-view.tsx';
 import { connectFolding, placePopups } from './folding.ts';
 import { StepController, type StepPage } from './step-controller.ts';
@@ -31,7 +32,12 @@ export class Checklists {
     { lesson, text }: LessonContext,
     showProgress: StepPage['showProgress'],
   ) {
-    this.#page = { lab, lesson, words: { ...text, ...stepTextsIn(lesson.lang) }, showProgress };
+    this.#page = {
+      lab,
+      lesson,
+      words: { ...text, ...textsIn(stepTexts, lesson.lang) },
+      showProgress,
+    };
     this.#steps = lesson.lab.steps.map((step) => this.#mount(step));
     connectFolding(() => {
       for (const step of this.#steps) if (step.state.isUnfolded) step.update({ isUnfolded: false });

@@ -1,12 +1,12 @@
 import { Fragment, render } from 'preact';
 import { formatMeasured, type Prediction, type PredictionState } from '../../course/prediction.ts';
-import type { Strings } from '../i18n/en.ts';
+import type { LessonTexts } from '../i18n/lesson-en.ts';
 import { InlineCode } from './inline-code.tsx';
 
 interface PredictionProps {
   readonly prediction: Prediction;
   readonly state: PredictionState | 'invalid';
-  readonly text: Strings;
+  readonly text: LessonTexts;
 }
 
 /** Shows a guess beside the measured result. */

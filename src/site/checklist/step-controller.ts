@@ -1,21 +1,22 @@
-import { stepChecked, solutionShown } from '../islands/page-signals.ts';
 import type { CheckOptions, CheckResult, Finding } from '../../course/check.ts';
 import type { Step } from '../../course/lesson.ts';
 import { withPassedStep } from '../../course/progress.ts';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { readClassItem } from '../classroom/class-token.ts';
 import { pointCostWarning } from '../classroom/point-cost.ts';
-import type { Strings } from '../i18n/en.ts';
-import type { StepWords } from '../i18n/step-words.ts';
+import { textsIn } from '../i18n/course-texts.ts';
+import type { LessonTexts } from '../i18n/lesson-en.ts';
+import type { StepTexts } from '../i18n/step-texts.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
+import { solutionShown, stepChecked } from '../islands/page-signals.ts';
 import { changeProgress } from '../work/progress-store.ts';
 import type { StepState } from './step-state.ts';
 
 export interface StepPage {
   readonly lab: LabHandle;
   readonly lesson: LessonContext['lesson'];
-  readonly words: Strings & StepWords;
+  readonly words: LessonTexts & StepTexts;
   /** Marks the passed steps on the page, and returns them. */
   showProgress(): Promise<ReadonlySet<string>>;
 }

@@ -1,9 +1,10 @@
-import { stepChecked } from '../islands/page-signals.ts';
 import { render } from 'preact';
 import { appMachine } from '../../drills/places.ts';
 import { faultIds } from '../../drills/seed.ts';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { stepChecked } from '../islands/page-signals.ts';
 import { readFlag, storeFlag } from '../lab/stored-flag.ts';
 import { onPlainStart, pageLab, pageSandbox } from '../playground/page-lab.ts';
 import { storageName } from '../site-url.ts';

@@ -1,16 +1,16 @@
 import type { Drill } from '../../drills/drill.ts';
 import type { FaultId } from '../../drills/seed.ts';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { InlineCode } from '../checklist/inline-code.tsx';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { Command } from './command-view.tsx';
-import { debriefsEn } from './debriefs-en.ts';
-import { debriefsZh } from './debriefs-zh.ts';
+import { debriefTexts } from './debrief-texts.ts';
 import { randomSeed } from './drill-progress.ts';
 import type { DrillTexts } from './drill-texts.ts';
 import { valuesOf } from './drill-values.ts';
 
-const debriefs = textsIn({ en: debriefsEn, zh: debriefsZh }, lang);
+const debriefs = textsIn(debriefTexts, lang);
 
 export function Debrief({ drill, text }: { readonly drill: Drill; readonly text: DrillTexts }) {
   const debrief = debriefs[drill.faultId];

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
 const en = {
   title: 'On-call drill',
@@ -166,4 +166,4 @@ const zh: typeof en = {
 
 export type DrillTexts = typeof en;
 
-export const drillTexts: Catalogue<DrillTexts> = { en, zh };
+export const drillTexts: Catalogue<DrillTexts> = named('drill', { en, zh });

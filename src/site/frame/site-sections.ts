@@ -1,4 +1,4 @@
-import type { SiteWords } from '../i18n/site-words.ts';
+import type { SiteTexts } from '../i18n/site-texts.ts';
 
 /** The site's sections: the path below `/<lang>/`, and the name of its text. */
 export const siteSections = [
@@ -10,4 +10,4 @@ export const siteSections = [
   ['glossary/', 'glossary'],
   ['commands/', 'commands'],
   ['settings/', 'settings'],
-] as const satisfies readonly (readonly [string, keyof SiteWords | 'course'])[];
+] as const satisfies readonly (readonly [string, keyof SiteTexts | 'course'])[];

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
 const en = {
   title: 'Check this browser',
@@ -24,4 +24,4 @@ const zh: typeof en = {
   copied: '已复制',
 };
 
-export const browserCheckTexts: Catalogue<typeof en> = { zh, en };
+export const browserCheckTexts: Catalogue<typeof en> = named('browserCheck', { zh, en });

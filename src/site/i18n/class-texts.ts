@@ -1,5 +1,5 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 import { type ClassTexts, classEn } from './class-en.ts';
 import { classZh } from './class-zh.ts';
 
-export const classTexts: Catalogue<ClassTexts> = { zh: classZh, en: classEn };
+export const classTexts: Catalogue<ClassTexts> = named('class', { zh: classZh, en: classEn });

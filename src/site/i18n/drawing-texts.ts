@@ -1,3 +1,5 @@
+import { type Catalogue, named } from '../../ui/translate.ts';
+
 /** Texts of the drawings. They are loaded with a drawing's pane. */
 const en = {
   illustration: 'Illustration.',
@@ -121,4 +123,7 @@ const zh: DrawingTexts = {
   late: '迟到，被丢弃',
 };
 
-export const drawingTexts: { readonly en: DrawingTexts; readonly zh: DrawingTexts } = { en, zh };
+export const drawingTexts: Catalogue<DrawingTexts> & { readonly zh: DrawingTexts } = named(
+  'drawing',
+  { en, zh },
+);

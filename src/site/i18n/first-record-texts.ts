@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
 /** Texts of the small lab on the start page. */
 const en = {
@@ -41,4 +41,4 @@ const zh: FirstRecordTexts = {
   failed: 'broker 没有启动：{reason} 再次写入会启动一个新的。',
 };
 
-export const firstRecordTexts: Catalogue<FirstRecordTexts> = { zh, en };
+export const firstRecordTexts: Catalogue<FirstRecordTexts> = named('firstRecord', { zh, en });

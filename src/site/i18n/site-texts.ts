@@ -1,12 +1,115 @@
-import { course } from 'virtual:brokerlab/course';
-import type { Language } from '../../course/course-config.ts';
-import { textsIn } from '../../ui/translate.ts';
-import type { Strings } from './en.ts';
-import { type SiteWords, siteEn, siteZh } from './site-words.ts';
-import { strings } from './strings.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
-/** Returns all texts that pages render at build time. A course's own texts replace ours. */
-export function siteTextsIn(lang: Language): Strings & SiteWords {
-  const ours = textsIn({ en: siteEn, zh: siteZh }, lang);
-  return { ...textsIn(strings, lang), ...ours, ...course.texts[lang] };
-}
+/** Texts of the header, the start page, a lesson's end and the reference. */
+const en = {
+  menu: 'Menu',
+  breadcrumb: 'You are here',
+  stepCells: 'Steps',
+  stepCell: 'Step {number}: {title}',
+  playground: 'Playground',
+  drills: 'Drills',
+  teach: 'Teach',
+  glossary: 'Glossary',
+  review: 'Review',
+  commands: 'Commands',
+  settings: 'Configs',
+  search: 'Search',
+  joinClass: 'Join a class',
+  transfer: 'Export or import progress',
+  footer: 'More',
+  trademark: 'Apache Kafka is a trademark of the Apache Software Foundation.',
+  notInFrame: 'This page cannot be shown inside another site.',
+  openInTab: 'Open it in a new tab',
+  seeCourse: 'See the course',
+  followsKafka: 'Commands, settings and protocol follow Apache Kafka {version}.',
+  openPlayground: 'Open the playground',
+  startHere: 'Start here',
+  resumeHere: 'Continue where you were',
+  resume: 'Continue',
+  courseMap: 'The course',
+  courseSize: '{parts} parts, {lessons} lessons. Read them in order, or go to the one you need.',
+  lessonsDone: '{done} of {count} lessons done',
+  lessonDone: 'done',
+  hours: '{hours} h {minutes} min',
+  drillsDoor: 'You are on call. A system has a real fault, and there are no steps to follow.',
+  openDrill: 'Take a drill',
+  playgroundDoor: 'A cluster without a lesson. Try an idea, then share it as a link.',
+  teachTitle: 'Teach a class',
+  teachDoor: 'Learners join with a code. You see who needs help, and with which check.',
+  teachAction: 'Set up a class',
+  recap: 'What you did in this lesson',
+  recapOpen: 'You have passed {done} of {count} steps. An open step leads back to its task.',
+  recapDone: 'You have passed all {count} steps.',
+  courseEnd: 'This was the last lesson',
+  glossaryIntro: 'The terms of this course, each in one sentence.',
+  usedIn: 'Used in',
+  commandsIntro:
+    'The tools that every machine of the lab has. The options are those that --help prints.',
+  settingsIntro:
+    'The main settings of Kafka’s own clients, and all settings of topics and brokers, with their defaults.',
+  producerSettings: 'Producer',
+  consumerSettings: 'Consumer',
+  topicSettings: 'Topic',
+  brokerSettings: 'Broker',
+  onThisPage: 'On this page',
+  defaultValue: 'Default: {value}',
+  required: 'required',
+} as const;
+
+export type SiteTexts = Readonly<Record<keyof typeof en, string>>;
+
+const zh: SiteTexts = {
+  menu: '菜单',
+  breadcrumb: '当前位置',
+  stepCells: '步骤',
+  stepCell: '第 {number} 步：{title}',
+  playground: '练习场',
+  drills: '故障演练',
+  teach: '授课',
+  glossary: '术语表',
+  review: '复习',
+  commands: '命令',
+  settings: '配置项',
+  search: '搜索',
+  joinClass: '加入课堂',
+  transfer: '导出或导入进度',
+  footer: '更多',
+  trademark: 'Apache Kafka 是 Apache 软件基金会的商标。',
+  notInFrame: '本页面不能嵌入其他网站。',
+  openInTab: '在新标签页中打开',
+  seeCourse: '查看课程',
+  followsKafka: '命令、配置和协议以 Apache Kafka {version} 为准。',
+  openPlayground: '打开练习场',
+  startHere: '从这一课开始',
+  resumeHere: '接着上次学',
+  resume: '继续',
+  courseMap: '课程目录',
+  courseSize: '共 {parts} 个部分、{lessons} 课。可以按顺序学，也可以直接跳到需要的部分。',
+  lessonsDone: '已完成 {done}/{count} 课',
+  lessonDone: '已完成',
+  hours: '{hours} 小时 {minutes} 分',
+  drillsDoor: '今天你值班。系统出了真实的故障，没有步骤可以照着做。',
+  openDrill: '开始演练',
+  playgroundDoor: '一个不带课程的集群。验证想法，再用链接分享给别人。',
+  teachTitle: '开一堂课',
+  teachDoor: '学员凭课堂码加入。谁需要帮助、卡在哪项检查，你都看得到。',
+  teachAction: '创建课堂',
+  recap: '本课回顾',
+  recapOpen: '共 {count} 步，已通过 {done} 步。点击未完成的步骤可以回去接着做。',
+  recapDone: '{count} 个步骤已全部通过。',
+  courseEnd: '这是最后一课',
+  glossaryIntro: '本课程用到的术语，每个用一句话解释。',
+  usedIn: '相关课程',
+  commandsIntro: '每台实验机器上都有这些工具。选项说明与 --help 的输出一致，保留英文原文。',
+  settingsIntro:
+    'Kafka 客户端的常用配置项，以及主题和 broker 的全部配置项，附默认值。后两类的说明与 broker 返回的一致，保留英文原文。',
+  producerSettings: '生产者',
+  consumerSettings: '消费者',
+  topicSettings: '主题',
+  brokerSettings: 'Broker',
+  onThisPage: '本页内容',
+  defaultValue: '默认值：{value}',
+  required: '必填',
+};
+
+export const siteTexts: Catalogue<SiteTexts> = named('', { en, zh });

@@ -1,12 +1,88 @@
-import { course } from 'virtual:brokerlab/course';
-import { textsIn } from '../../ui/translate.ts';
-import { type StepWords, stepEn, stepZh } from './step-words.ts';
+import { reportWords } from '../../course/check-words.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
-/** Returns the texts of the checklist, with the course's own words in place of ours. */
-export function stepTextsIn(lang: string): StepWords {
-  const own = course.texts[lang] ?? {};
-  const ours = textsIn({ en: stepEn, zh: stepZh }, lang);
-  // Two texts had other names in earlier releases.
-  const { checksDone = ours.conditionsDone, hintHere = ours.showHint } = own;
-  return { ...ours, conditionsDone: checksDone, showHint: hintHere, ...own };
-}
+/** The texts of a step's checklist, beside those in `lesson-en.ts`. They are loaded with the checklist. */
+const en = {
+  ...reportWords,
+  goals: 'This step is done when:',
+  goToNext: 'Next step',
+  moreActions: 'Hint, solution and retry',
+  toDo: 'To do: ',
+  nextHint: 'Next hint',
+  conditions: 'Conditions',
+  conditionsDone: '{done} of {count} done',
+  conditionMet: 'met',
+  conditionOpen: 'not met',
+  watching: 'Checked as you work',
+  watchingPaused: 'Paused during the perf test',
+  onlyOnCheck: 'Press Check to finish',
+  sent: 'Sent',
+  showHint: 'Hint',
+  hintOf: 'Hint {number} of {count}',
+  nextStep: 'Next: {title}',
+  retry: 'Retry this step',
+  retryConfirm:
+    'Go back to the start of this step? Topics and records from this attempt are deleted. The lab may run the solutions of the earlier steps for that. Your programs and ticks stay.',
+  retrying: 'Going back to the start of the step',
+  retried: 'The lab is at the start of this step. Your programs are as you left them.',
+  renewing: 'Setting up new machines for this step. Your programs are kept',
+  cannotRenew: 'This step uses the class’s cluster, which cannot be set back.',
+};
+
+export type StepTexts = Readonly<typeof en>;
+
+const zh: StepTexts = {
+  foundNoTopic: '主题不存在。',
+  foundNoGroup: '消费者组不存在。',
+  foundNoCommit: '这个组还没有为该主题提交 offset。',
+  foundNoProcess: '没有这个进程。',
+  foundNoLine: '没有符合要求的行',
+  foundMissing: '文件 {1} 不存在。',
+  foundStale: '当前集群里还没有写过 {1}。',
+  foundTooEarly: '{2} 之后还没有写过 {1}。',
+  foundEpoch: 'epoch 仍然是 {1}。',
+  foundEpochs: 'epoch 原来是 {1}，现在是 {2}。',
+  foundTopic: '{1} 个分区，{2} 个副本。',
+  foundOtherRecords: '只有别的记录，例如：{1}',
+  foundRebalancing: '消费者组正在再平衡，需要几秒钟。',
+  foundTopicOutOfSync: '{1} 个分区，{2} 个副本，最小的 ISR 有 {3} 个副本。',
+  foundRecords: '{1} 条记录',
+  foundCommitted: '已提交 {1} 条记录',
+  foundProcess: '进程 {1} 正在运行。',
+  foundProcesses: '{1} 个进程在运行',
+  foundBrokers: '{1} 个 broker 在线',
+  foundBatch: '最大的批次有 {1} 条记录，压缩方式 {2}，producer id 为 {3}。',
+  foundCrash: '程序报错：{1}',
+  foundCrashInLine: '程序第 {2} 行报错：{1}',
+  foundNoStart: '程序没有启动 KafkaStreams 应用。',
+  foundUnreadTopic: '程序没有读取主题 {1}。',
+  foundLastValue: '{1} 中，“{2}”的最新值是“{3}”',
+  foundRecordCount: '{1} 中，key 为“{2}”的记录有 {3} 条',
+  foundNoRecordOf: '{1} 中没有 key 为“{2}”的记录',
+  foundRightOutput: '对新的输入，程序输出正确。',
+  goals: '完成本步的条件：',
+  goToNext: '下一步',
+  moreActions: '提示、演示和重做',
+  toDo: '待完成：',
+  nextHint: '下一条提示',
+  conditions: '通过条件',
+  conditionsDone: '已完成 {done}/{count}',
+  conditionMet: '已满足',
+  conditionOpen: '未满足',
+  watching: '自动检查中',
+  watchingPaused: '压测期间暂停检查',
+  onlyOnCheck: '最后请点“检查”',
+  sent: '输入',
+  showHint: '提示',
+  hintOf: '提示 {number}/{count}',
+  nextStep: '下一步：{title}',
+  retry: '重做本步',
+  retryConfirm:
+    '回到本步开始时的状态？这次尝试产生的主题和记录会被删除，必要时会用参考答案重放前面的步骤。你的代码和进度会保留。',
+  retrying: '正在回到本步开始时的状态',
+  retried: '已回到本步开始时的状态，你的代码没有改动。',
+  renewing: '正在为本步重建机器，你的代码会保留',
+  cannotRenew: '本步使用班级集群，无法回退。',
+};
+
+export const stepTexts: Catalogue<StepTexts> = named('', { en, zh });

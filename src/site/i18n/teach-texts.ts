@@ -1,5 +1,5 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 import { type TeachTexts, teachEn } from './teach-en.ts';
 import { teachZh } from './teach-zh.ts';
 
-export const teachTexts: Catalogue<TeachTexts> = { zh: teachZh, en: teachEn };
+export const teachTexts: Catalogue<TeachTexts> = named('teach', { zh: teachZh, en: teachEn });

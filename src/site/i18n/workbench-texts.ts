@@ -1,3 +1,4 @@
+import { named } from '../../ui/translate.ts';
 import { type WorkbenchTexts, workbenchEn } from './workbench-en.ts';
 
 const zh: WorkbenchTexts = {
@@ -70,4 +71,4 @@ const zh: WorkbenchTexts = {
   replaceConfirm: '这个目录里已经有 {name}，要覆盖吗？',
 };
 
-export const workbenchTexts = { en: workbenchEn, zh };
+export const workbenchTexts = named('workbench', { en: workbenchEn, zh });

@@ -1,4 +1,5 @@
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { firstRecordTexts } from '../i18n/first-record-texts.ts';
 import type { SmallLab } from '../lab/small-lab.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parsePerfOutput } from '../../course/perf-run.ts';
-import { en } from '../i18n/en.ts';
-import { zh } from '../i18n/zh.ts';
+import { en } from '../i18n/lesson-en.ts';
+import { zh } from '../i18n/lesson-zh.ts';
 import { runsToCsv, runTableHtml } from './run-chart-html.ts';
 
 const line = (megabytes: number, p999: number) =>

@@ -1,12 +1,12 @@
 import type { PerfRun, ProducerRun } from '../../course/perf-run.ts';
 import { runLabels } from '../../course/perf-settings.ts';
-import type { Strings } from '../i18n/en.ts';
+import type { LessonTexts } from '../i18n/lesson-en.ts';
 import { escapeHtml } from '../lessons/inline-code.ts';
 
 const percentiles = ['p50', 'p99', 'p999'] as const;
 
 /** Returns a table of runs. Throughput also has a bar, with the same scale in all rows. */
-export function runTableHtml(runs: readonly PerfRun[], text: Strings): string {
+export function runTableHtml(runs: readonly PerfRun[], text: LessonTexts): string {
   const labels = runLabels(runs);
   const throughputMax = Math.max(...runs.map((run) => run.megabytesPerSecond), 1);
   const rows = runs.map((run, index) => {

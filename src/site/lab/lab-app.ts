@@ -1,4 +1,3 @@
-import { labBooted, ticksReplaced } from '../islands/page-signals.ts';
 import type { ExecResult } from '../../course/check.ts';
 import {
   emptyProgress,
@@ -8,11 +7,13 @@ import {
 } from '../../course/progress.ts';
 import { toSolutionCommand } from '../../course/solution.ts';
 import type { BootOptions, Sandbox } from '../../runtime/provider.ts';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { classEnvironment, classGateway } from '../classroom/class-gateway.ts';
 import { bootStepIn } from '../i18n/boot-steps.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { workbenchTexts } from '../i18n/workbench-texts.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
+import { labBooted, ticksReplaced } from '../islands/page-signals.ts';
 import { addRun, clearRuns } from '../islands/run-store.ts';
 import { forgetProgress, readProgress } from '../work/progress-store.ts';
 import '../styles/workbench.css';

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
 const en = {
   title: 'Playground',
@@ -116,4 +116,4 @@ const zh: typeof en = {
   hiddenCharacters: '命令或文件名里有控制字符或不可见字符，链接不允许包含这些字符。',
 };
 
-export const playgroundTexts: Catalogue<typeof en> = { en, zh };
+export const playgroundTexts: Catalogue<typeof en> = named('playground', { en, zh });

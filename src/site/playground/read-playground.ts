@@ -1,7 +1,7 @@
 import { packageRoot } from 'virtual:brokerlab/lessons';
 import type { Language } from '../../course/course-config.ts';
 import { joinLab, labFileSchema, lessonWordsSchema } from '../../course/lesson.ts';
-import { textsIn } from '../../ui/translate.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { readFiles } from '../lessons/read-files.ts';
 import type { LessonWithData } from '../lessons/read-lessons.ts';
 import { siteUrl } from '../site-url.ts';

@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { showModal } from '../frame/modal.tsx';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { collectWork, type Work } from './collect-work.ts';
 import { drawnTopics, pageLab, pageSandbox } from './page-lab.ts';

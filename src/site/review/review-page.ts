@@ -1,5 +1,6 @@
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { readStandings } from '../frame/outline.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { isMissed, readSchedule } from './answers.ts';
 import { connectQuestions } from './questions.ts';

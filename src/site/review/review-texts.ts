@@ -1,3 +1,5 @@
+import { named } from '../../ui/translate.ts';
+
 const en = {
   recap: 'What to remember',
   questions: 'Interview questions',
@@ -22,7 +24,7 @@ const en = {
   nextLesson: 'Next lesson',
 };
 
-export const reviewTexts = {
+export const reviewTexts = named('review', {
   en,
   zh: {
     recap: '本课要点',
@@ -45,4 +47,4 @@ export const reviewTexts = {
     someAreDue: '{when}，{count} 道题',
     nextLesson: '下一课',
   } satisfies typeof en,
-};
+});

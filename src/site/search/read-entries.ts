@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { settings, tools } from 'virtual:brokerlab/reference';
 import { type Language, wordsIn } from '../../course/course-config.ts';
-import { textsIn } from '../../ui/translate.ts';
 import { drillTexts } from '../drills/drill-texts.ts';
-import { siteTextsIn } from '../i18n/site-texts.ts';
+import { textsIn } from '../i18n/course-texts.ts';
+import { siteTextsIn } from '../i18n/page-texts.ts';
 import type { LessonPage } from '../lessons/lesson-page.ts';
 import { readLessons } from '../lessons/read-lessons.ts';
 import { glossaryIn } from '../reference/glossary.ts';

@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { showModal } from '../frame/modal.tsx';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { siteUrl } from '../site-url.ts';
 import { queryCharactersMax, type SearchHit, SearchIndex, splitAtWords } from './search.ts';

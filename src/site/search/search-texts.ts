@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
 const en = {
   title: 'Search',
@@ -34,4 +34,4 @@ const zh: typeof en = {
   setting: '配置项',
 };
 
-export const searchTexts: Catalogue<typeof en> = { en, zh };
+export const searchTexts: Catalogue<typeof en> = named('search', { en, zh });

@@ -1,7 +1,8 @@
 import { zipSync } from 'fflate';
 import type { ProjectSettings } from '../../course/project-settings.ts';
 import type { Sandbox } from '../../runtime/provider.ts';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { download } from '../islands/download.ts';
 import { execIn } from '../lab/exec.ts';

@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { fill, textsIn } from '../../ui/translate.ts';
+import { fill } from '../../ui/translate.ts';
 import { readOutline } from '../frame/outline.ts';
+import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { download } from '../islands/download.ts';
 import { forgetSlot } from '../work/lab-slot.ts';

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../ui/translate.ts';
+import { type Catalogue, named } from '../../ui/translate.ts';
 
 const en = {
   title: 'Your progress',
@@ -85,4 +85,4 @@ const zh: typeof en = {
   projectTooLarge: '{folder} 太大，无法下载。上限是 {files} 个文件、{size} MiB。',
 };
 
-export const transferTexts: Catalogue<typeof en> = { en, zh };
+export const transferTexts: Catalogue<typeof en> = named('transfer', { en, zh });

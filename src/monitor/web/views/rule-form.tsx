@@ -12,7 +12,7 @@ import { type DeliverySettings, obstacleTo } from '../../alerts/obstacle.ts';
 import { ActionForm, Input, Select } from '../controls/action-form.tsx';
 import { useReveal } from '../controls/use-reveal.ts';
 import { language, text } from '../page-state.ts';
-import { deliveryWords } from '../texts/alert-words.ts';
+import { deliveryWords } from '../texts/alert-texts.ts';
 import { DryRunResult, dryRunQuery } from './dry-run.tsx';
 
 /** The limits that the form suggests. */

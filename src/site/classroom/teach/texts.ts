@@ -1,4 +1,4 @@
-import { textsIn } from '../../../ui/translate.ts';
+import { textsIn } from '../../i18n/course-texts.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { teachTexts } from '../../i18n/teach-texts.ts';
 

@@ -2,11 +2,11 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { DiskUsage, SpaceUser } from '../../../runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
-import type { Strings } from '../../i18n/en.ts';
+import type { LessonTexts } from '../../i18n/lesson-en.ts';
 
 interface MeterProps {
   readonly usage: DiskUsage;
-  readonly text: Strings;
+  readonly text: LessonTexts;
 }
 
 interface NoticeProps extends MeterProps {

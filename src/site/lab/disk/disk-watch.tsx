@@ -1,6 +1,6 @@
 import { render } from 'preact';
 import type { DiskUsage, Sandbox, SpaceUser } from '../../../runtime/provider.ts';
-import type { Strings } from '../../i18n/en.ts';
+import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import { execIn } from '../exec.ts';
 import { DiskMeter, DiskNotice } from './disk-views.tsx';
 
@@ -15,7 +15,7 @@ const lookEveryMs = 1_000;
 export async function watchDisk(
   sandbox: Sandbox,
   places: DiskPlaces,
-  text: Strings,
+  text: LessonTexts,
   signal: AbortSignal,
 ): Promise<void> {
   signal.addEventListener('abort', () => {

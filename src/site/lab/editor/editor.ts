@@ -1,6 +1,7 @@
 import { effect, signal } from '@preact/signals';
 import type { Sandbox } from '../../../runtime/provider.ts';
-import { fill, textsIn } from '../../../ui/translate.ts';
+import { fill } from '../../../ui/translate.ts';
+import { textsIn } from '../../i18n/course-texts.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import '../../styles/editor.css';

@@ -1,8 +1,9 @@
-import { draftLost } from '../../islands/page-signals.ts';
 import type { KeepingState, Sandbox } from '../../../runtime/provider.ts';
-import { fill, textsIn } from '../../../ui/translate.ts';
-import type { Strings } from '../../i18n/en.ts';
+import { fill } from '../../../ui/translate.ts';
+import { textsIn } from '../../i18n/course-texts.ts';
+import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import { lang } from '../../i18n/page-language.ts';
+import { draftLost } from '../../islands/page-signals.ts';
 import { siteUrl } from '../../site-url.ts';
 import { clearSaves, readSaves } from '../../work/drafts.ts';
 import { flushOthers, flushTab, type HeldLab, holdLab } from '../../work/flush.ts';
@@ -24,7 +25,7 @@ interface KeptLab {
   readonly switchTo: (slot: string) => Promise<void>;
   readonly keeper: () => FileKeeper | undefined;
   readonly notes: LabNotes;
-  readonly text: Strings;
+  readonly text: LessonTexts;
   readonly setStatus: (status: string) => void;
   readonly sandbox: () => Sandbox | undefined;
   readonly screens: () => KeptScreens;

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../../ui/translate.ts';
+import { type Catalogue, named } from '../../../ui/translate.ts';
 
 const en = {
   inOtherTab: 'This lesson’s lab is open in another tab. This tab has started a separate one.',
@@ -30,4 +30,4 @@ const zh: typeof en = {
   draftLost: '浏览器没有空间暂存 {name} 的未保存修改。离开前请先保存文件。',
 };
 
-export const keepingTexts: Catalogue<typeof en> = { en, zh };
+export const keepingTexts: Catalogue<typeof en> = named('keeping', { en, zh });

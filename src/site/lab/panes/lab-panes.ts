@@ -1,11 +1,12 @@
-import { labWanted } from '../../islands/page-signals.ts';
-import { drawingOfPane, findTerminal, topicOfPane } from '../../../course/panes.ts';
+import { findTerminal } from '../../../course/panes.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
-import { textsIn } from '../../../ui/translate.ts';
+import { textsIn } from '../../i18n/course-texts.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
+import { labWanted } from '../../islands/page-signals.ts';
 import { Drafts } from '../../work/drafts.ts';
 import type { Editor } from '../editor/editor.ts';
+import { openPanel } from '../panels/open-panel.ts';
 import type { PanelContext } from '../panels/panel-context.ts';
 import type { EditHow } from '../running-lab.ts';
 import { Terminals } from '../terminal/terminals.ts';
@@ -175,29 +176,9 @@ export class LabPanes {
       sandbox: sandbox(),
       strings: context.text,
       text: textsIn(panelTexts, lang),
+      pageUrl: this.#follower.page ?? lab.preview ?? `http://${lab.machines[0]}:8080/`,
       openLine: (machine, path, line) => void this.openFile(machine, path, { line }),
     };
-    const topic = topicOfPane(name);
-    if (topic !== undefined)
-      return (await import('../panels/topic/topic-pane.tsx')).topicPane(topic, panel, lang);
-    const drawing = drawingOfPane(name);
-    if (drawing !== undefined) {
-      const { drawingPane } = await import('../panels/drawings/drawing-pane.tsx');
-      return drawingPane(drawing, panel.sandbox, lang);
-    }
-    switch (name) {
-      case 'cluster':
-        return (await import('../panels/cluster/cluster-pane.tsx')).clusterPane(panel);
-      case 'frames':
-        return (await import('../panels/frames/frames-pane.tsx')).framesPane(panel);
-      case 'topology':
-        return (await import('../panels/topology/topology-pane.tsx')).topologyPane(panel);
-      case 'preview': {
-        const url = this.#follower.page ?? lab.preview ?? `http://${lab.machines[0]}:8080/`;
-        return (await import('../preview/preview-pane.tsx')).previewPane(url, panel);
-      }
-      default:
-        throw new Error(`no pane ${name}`);
-    }
+    return await openPanel(name, panel, lang);
   }
 }

@@ -1,10 +1,12 @@
 import { render, type VNode } from 'preact';
-import { drawingKinds, drawingOfPane, topicOfPane } from '../../../course/panes.ts';
-import { fill, textsIn } from '../../../ui/translate.ts';
+import { drawingKinds, drawingOfPane, panels, topicOfPane } from '../../../course/panes.ts';
+import { fill } from '../../../ui/translate.ts';
+import { textsIn } from '../../i18n/course-texts.ts';
 import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import { Button, Field } from '../controls.tsx';
+import { titleOf } from '../panels/open-panel.ts';
 import type { RunningLab } from '../running-lab.ts';
 import type { Direction } from './dock.tsx';
 import { LabOptions } from './lab-options.tsx';
@@ -56,10 +58,7 @@ function AddPane({ panes, context, text, close, onFailure }: MenuProps): VNode {
       label: fill(strings.newTerminalOn, { machine }),
     })),
     { name: 'files', label: strings.files },
-    { name: 'cluster', label: strings.panelCluster },
-    { name: 'frames', label: strings.panelFrames },
-    { name: 'topology', label: strings.panelTopology },
-    { name: 'preview', label: strings.panelPreview },
+    ...panels.map((name) => ({ name, label: titleOf(name, strings) })),
   ];
   const drawTopic = (event: SubmitEvent & { currentTarget: HTMLFormElement }) => {
     event.preventDefault();

@@ -1,9 +1,9 @@
 import type { Sandbox } from '../../../runtime/provider.ts';
-import type { Strings } from '../../i18n/en.ts';
+import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import { isConfined } from '../../playground/confinement.ts';
 
 /** Says where the lab runs and whether the learner's work is stored. */
-export function statusText({ kind }: Sandbox, text: Strings, isKept = true): string {
+export function statusText({ kind }: Sandbox, text: LessonTexts, isKept = true): string {
   if (!isKept || isConfined())
     return kind === 'in-tab' ? text.inTabNotKept : text.webcontainerNotKept;
   return kind === 'in-tab' ? text.inTab : text.webcontainer;

@@ -5,6 +5,7 @@ import { contentOf, type LessonFiles } from '../../../course/lesson-files.ts';
 import { type SolutionCommand, toSolutionCommand } from '../../../course/solution.ts';
 import { fill } from '../../../ui/translate.ts';
 import { readClassToken } from '../../classroom/class-token.ts';
+import { textsIn } from '../../i18n/course-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import { isMeasuring } from '../is-measuring.ts';
 import type { ShownCommand, StepsLab } from './steps-lab.ts';
@@ -138,8 +139,8 @@ export class LabSteps {
   }
 
   async #words() {
-    const { stepTextsIn } = await import('../../i18n/step-texts.ts');
-    return { ...this.#context.text, ...stepTextsIn(this.#context.lesson.lang) };
+    const { stepTexts } = await import('../../i18n/step-texts.ts');
+    return { ...this.#context.text, ...textsIn(stepTexts, this.#context.lesson.lang) };
   }
 
   async #reader(): Promise<LabReader> {

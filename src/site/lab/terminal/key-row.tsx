@@ -1,6 +1,6 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Strings } from '../../i18n/en.ts';
+import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import { Button } from '../controls.tsx';
 
 /** The terminal in front, as far as the row of keys needs it. */
@@ -24,14 +24,14 @@ const keys = [
 export function showKeyRow(
   place: Element,
   target: () => KeyTarget | undefined,
-  text: Strings,
+  text: LessonTexts,
 ): void {
   render(<KeyRow target={target} text={text} />, place);
   fitAboveKeyboard();
 }
 
 /** Ctrl holds for the next letter. */
-function KeyRow(props: { target: () => KeyTarget | undefined; text: Strings }): VNode {
+function KeyRow(props: { target: () => KeyTarget | undefined; text: LessonTexts }): VNode {
   const { target, text } = props;
   const [held, setHeld] = useState<KeyTarget | undefined>(undefined);
   const release = (terminal: KeyTarget) => {

@@ -3,7 +3,7 @@ import { type IMarker, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { Sandbox, SandboxProcess } from '../../../runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
-import type { Strings } from '../../i18n/en.ts';
+import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import type { KeptScreen } from '../keeping/kept-screens.ts';
 import type { EditHow, OutputMark } from '../running-lab.ts';
 import { OutputMarks } from './output-marks.ts';
@@ -20,7 +20,7 @@ import { terminalTheme } from './terminal-theme.ts';
 export interface TerminalViewOptions {
   readonly id: string;
   readonly label: string;
-  readonly text: Strings;
+  readonly text: LessonTexts;
   /** Called for each complete line from a perf tool, with the command line that printed it. */
   readonly onLine: (line: string, command: string) => void;
   readonly onEdit: (path: string, how: EditHow) => void;

@@ -1,10 +1,11 @@
-import { labStarted } from '../../islands/page-signals.ts';
 import { effect } from '@preact/signals';
 import { findTerminal, terminalId } from '../../../course/panes.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
-import { fill, textsIn } from '../../../ui/translate.ts';
+import { fill } from '../../../ui/translate.ts';
+import { textsIn } from '../../i18n/course-texts.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
+import { labStarted } from '../../islands/page-signals.ts';
 import { isConfined } from '../../playground/confinement.ts';
 import { afterActiveTime } from '../active-time.ts';
 import type { KeptScreens } from '../keeping/kept-screens.ts';

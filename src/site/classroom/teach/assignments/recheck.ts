@@ -7,9 +7,9 @@ import type { SavedFiles } from '../../../../course/progress.ts';
 import type { SolutionCommand } from '../../../../course/solution.ts';
 import { inTabProvider } from '../../../../runtime/in-tab-provider.ts';
 import type { Sandbox } from '../../../../runtime/provider.ts';
-import { textsIn } from '../../../../ui/translate.ts';
-import { stepTextsIn } from '../../../i18n/step-texts.ts';
-import { strings } from '../../../i18n/strings.ts';
+import { textsIn } from '../../../i18n/course-texts.ts';
+import { lessonTexts } from '../../../i18n/lesson-texts.ts';
+import { stepTexts } from '../../../i18n/step-texts.ts';
 import { execIn } from '../../../lab/exec.ts';
 import { toOverlay } from '../../../lab/keeping/restore.ts';
 import type { LessonData } from '../../../lessons/lesson-page.ts';
@@ -141,7 +141,7 @@ async function runInFreshLab(
 function readerOf(sandbox: Sandbox, { lang, lab }: LessonData): LabReader {
   const [first = ''] = lab.machines;
   return {
-    words: { ...textsIn(strings, lang), ...stepTextsIn(lang) },
+    words: { ...textsIn(lessonTexts, lang), ...textsIn(stepTexts, lang) },
     random: Math.random,
     exec: (command, options) =>
       execIn(sandbox, command, { ...options, machine: options.machine ?? first }),

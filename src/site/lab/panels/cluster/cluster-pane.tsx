@@ -24,7 +24,7 @@ const cardsHeightPx = 130;
  * Shows the cluster as its nodes report it over Kafka's protocol, with buttons to stop machines and
  * cut the network.
  */
-export async function clusterPane({ sandbox, strings, text }: PanelContext): Promise<Pane> {
+export async function openPanel({ sandbox, strings, text }: PanelContext): Promise<Pane> {
   const control = await sandbox.control();
   const state = new ClusterState();
   const actions = new MachineActions(sandbox, control, text, {

@@ -27,7 +27,7 @@ interface Frames {
 }
 
 /** Shows the live traffic between processes: a list with filters, and the fields of one exchange. */
-export async function framesPane({ sandbox, strings, text }: PanelContext): Promise<Pane> {
+export async function openPanel({ sandbox, strings, text }: PanelContext): Promise<Pane> {
   const list = signal<FrameList | undefined>(undefined);
   const inspection = (await sandbox.control()).inspectFrames((newest) => {
     list.value = newest;

@@ -5,12 +5,12 @@ import type {
   TopicReport,
 } from '../../../../monitor/cluster/topic-watcher.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { Strings } from '../../../i18n/en.ts';
+import type { LessonTexts } from '../../../i18n/lesson-en.ts';
 import '../../../styles/topic.css';
 
 interface TopicProps {
   readonly report: TopicReport | undefined;
-  readonly text: Strings;
+  readonly text: LessonTexts;
   /** Says why the drawing is stale. */
   readonly status?: string | undefined;
 }
@@ -43,7 +43,7 @@ export function TopicView({ report, text, status }: TopicProps): VNode {
 function Partition(props: {
   readonly tail: PartitionTail;
   readonly groups: readonly GroupPosition[];
-  readonly text: Strings;
+  readonly text: LessonTexts;
 }): VNode {
   const { tail, groups, text } = props;
   const { partition, records, endOffset, leader, replicas, isr } = tail;
@@ -87,7 +87,7 @@ function Partition(props: {
 function groupText(
   { groupId, offset, member }: GroupPosition,
   endOffset: number,
-  text: Strings,
+  text: LessonTexts,
 ): string {
   const group = member === undefined ? groupId : `${groupId} (${member})`;
   if (offset === undefined) return fill(text.drawingNoCommit, { group });

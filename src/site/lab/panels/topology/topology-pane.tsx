@@ -21,7 +21,7 @@ interface Topology extends PanelContext {
 const refreshMs = 200;
 
 /** Shows the application that started last: its nodes, records, state stores and internal topics. */
-export function topologyPane(panel: PanelContext): Pane {
+export function openPanel(panel: PanelContext): Pane {
   const instances = new StreamsInstances(panel.sandbox);
   const topology: Topology = { ...panel, instances, shown: signal([]) };
   const description = {

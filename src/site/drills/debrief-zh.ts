@@ -1,4 +1,4 @@
-import type { Debriefs } from './debriefs-en.ts';
+import type { Debriefs } from './debrief-en.ts';
 
 export const debriefsZh: Debriefs = {
   'advertised-listener': {

@@ -202,4 +202,4 @@ export const en = {
 } as const;
 
 /** Every language has the same keys. `fill` replaces `{name}` in a text. */
-export type Strings = Readonly<Record<keyof typeof en, string>>;
+export type LessonTexts = Readonly<Record<keyof typeof en, string>>;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
-import { fill } from '../../../ui/translate.ts';
-import type { Strings } from '../../i18n/en.ts';
-import { escapeHtml } from '../../lessons/inline-code.ts';
+import { fill } from '../../../../ui/translate.ts';
+import type { LessonTexts } from '../../../i18n/lesson-en.ts';
+import { escapeHtml } from '../../../lessons/inline-code.ts';
 import { AddressError, type MachineBrowser, type PageRequest } from './machine-browser.ts';
 import { PreviewFrame } from './preview-frame.ts';
 
@@ -9,7 +9,7 @@ interface PageOptions {
   /** The document that will contain the frame. */
   readonly owner: Document;
   readonly browser: MachineBrowser;
-  readonly text: Strings;
+  readonly text: LessonTexts;
   readonly url: string;
 }
 

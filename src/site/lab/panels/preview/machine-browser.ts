@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { Sandbox } from '../../../../runtime/provider.ts';
 
 export interface PageRequest {
   readonly url: string;

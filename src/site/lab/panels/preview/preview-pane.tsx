@@ -1,16 +1,16 @@
 import { render } from 'preact';
-import type { Strings } from '../../i18n/en.ts';
-import '../../styles/panels.css';
-import { Button } from '../controls.tsx';
-import type { PanelContext } from '../panels/panel-context.ts';
-import type { Pane } from '../panes/pane.ts';
-import { viewPane } from '../panes/view-pane.tsx';
+import type { LessonTexts } from '../../../i18n/lesson-en.ts';
+import '../../../styles/panels.css';
+import { Button } from '../../controls.tsx';
+import type { Pane } from '../../panes/pane.ts';
+import { viewPane } from '../../panes/view-pane.tsx';
+import type { PanelContext } from '../panel-context.ts';
 import { MachineBrowser } from './machine-browser.ts';
 import { PreviewPage } from './preview-page.ts';
 import { PreviewView } from './preview-view.tsx';
 
 /** Shows web pages of the lab's machines. A hidden page keeps loading data, as in a browser's tab. */
-export function previewPane(url: string, { sandbox, strings: text }: PanelContext): Pane {
+export function openPanel({ sandbox, strings: text, pageUrl: url }: PanelContext): Pane {
   const browser = new MachineBrowser(sandbox, document.documentElement.lang);
   const page = new PreviewPage({ owner: document, browser, text, url });
   const actions = () => (
@@ -31,7 +31,7 @@ export function previewPane(url: string, { sandbox, strings: text }: PanelContex
 }
 
 /** Opens a window that shares the pane's cookies. It closes with this page, because the machines run here. */
-function openWindow(browser: MachineBrowser, url: string, text: Strings): void {
+function openWindow(browser: MachineBrowser, url: string, text: LessonTexts): void {
   const opened = open('', '_blank');
   if (opened === null) return;
   const { document: owner } = opened;

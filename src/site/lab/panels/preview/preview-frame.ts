@@ -1,4 +1,4 @@
-import { siteUrl } from '../../site-url.ts';
+import { siteUrl } from '../../../site-url.ts';
 import type { MachineBrowser, PageRequest } from './machine-browser.ts';
 import { previewDocument } from './preview-document.ts';
 

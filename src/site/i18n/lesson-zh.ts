@@ -1,6 +1,6 @@
-import type { Strings } from './en.ts';
+import type { LessonTexts } from './lesson-en.ts';
 
-export const zh: Strings = {
+export const zh: LessonTexts = {
   skipToText: '跳到正文',
   skipToLab: '跳到实验',
   siteNavigation: '站点导航',

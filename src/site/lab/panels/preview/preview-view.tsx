@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
-import type { Strings } from '../../i18n/en.ts';
-import { Embedded } from '../../islands/embedded.tsx';
+import type { LessonTexts } from '../../../i18n/lesson-en.ts';
+import { Embedded } from '../../../islands/embedded.tsx';
 import type { PreviewPage } from './preview-page.ts';
 
 /** An address field and the page at that address. */
-export function PreviewView({ page, text }: { page: PreviewPage; text: Strings }): VNode {
+export function PreviewView({ page, text }: { page: PreviewPage; text: LessonTexts }): VNode {
   const { address, problem, frame } = page;
   const load = (event: Event) => {
     event.preventDefault();

@@ -1,4 +1,4 @@
-import { deliveryWords } from './alert-words.ts';
+import { deliveryWords } from './alert-texts.ts';
 
 /**
  * The server's errors are English, also in the API and the audit log. `{}` stands for a name or a

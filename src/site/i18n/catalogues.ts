@@ -1,0 +1,39 @@
+import type { Catalogue } from '../../ui/translate.ts';
+import { debriefTexts } from '../drills/debrief-texts.ts';
+import { drillTexts } from '../drills/drill-texts.ts';
+import { keepingTexts } from '../lab/keeping/keeping-texts.ts';
+import { playgroundTexts } from '../playground/playground-texts.ts';
+import { reviewTexts } from '../review/review-texts.ts';
+import { searchTexts } from '../search/search-texts.ts';
+import { transferTexts } from '../transfer/transfer-texts.ts';
+import { browserCheckTexts } from './browser-check-texts.ts';
+import { classTexts } from './class-texts.ts';
+import { drawingTexts } from './drawing-texts.ts';
+import { firstRecordTexts } from './first-record-texts.ts';
+import { lessonTexts } from './lesson-texts.ts';
+import { panelTexts } from './panel-texts.ts';
+import { siteTexts } from './site-texts.ts';
+import { stepTexts } from './step-texts.ts';
+import { teachTexts } from './teach-texts.ts';
+import { workbenchTexts } from './workbench-texts.ts';
+
+/** The catalogues whose texts a course can replace. Only the build imports this list. */
+export const catalogues: readonly Catalogue<unknown>[] = [
+  browserCheckTexts,
+  classTexts,
+  debriefTexts,
+  drawingTexts,
+  drillTexts,
+  firstRecordTexts,
+  keepingTexts,
+  lessonTexts,
+  panelTexts,
+  playgroundTexts,
+  reviewTexts,
+  searchTexts,
+  siteTexts,
+  stepTexts,
+  teachTexts,
+  transferTexts,
+  workbenchTexts,
+];
