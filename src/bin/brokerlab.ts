@@ -9,4 +9,5 @@ await runCommandLine(process.argv.slice(2), {
   roster: async () => (await import('../server/commands/roster.ts')).roster,
   new: async () => (await import('../integration/commands/new-course.ts')).newCourse,
   check: async () => (await import('../integration/commands/check-course.ts')).checkCourse,
+  texts: async () => (await import('../integration/commands/list-texts.ts')).listTexts,
 });

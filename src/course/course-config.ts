@@ -11,7 +11,7 @@ export interface CourseOptions {
   readonly heading?: Words;
   /** Default: `['en']`. The interface has Chinese and English texts, and falls back to English. */
   readonly languages?: readonly Language[];
-  /** Texts of the lesson pages by language, such as `{ de: { check: 'Prüfen' } }`. `src/site/i18n/lesson-en.ts` has the names. */
+  /** Texts of the site by language, such as `{ de: { check: 'Prüfen' } }`. `brokerlab texts` lists the names. */
   readonly texts?: Readonly<Record<Language, Readonly<Record<string, string | undefined>>>>;
   /** Where a lab runs unless its lesson or the learner chooses. Default: `in-tab`. */
   readonly runtime?: 'in-tab' | 'webcontainer';

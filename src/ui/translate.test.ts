@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fill, matchLanguage, textsIn } from './translate.ts';
+import { fill, matchLanguage, named, textsByName, textsIn, textsWith } from './translate.ts';
 
 test.each([
   ['zh-CN', 'zh'],
@@ -23,4 +23,21 @@ test('a language without texts gets the English ones', () => {
 
 test('a value is never read as a template', () => {
   expect(fill('{name} has {count}', { name: '{count} $&', count: 0 })).toBe('{count} $& has 0');
+});
+
+test('a course replaces single texts by name, and keeps the others', () => {
+  const en = { title: 'Search', states: { empty: 'No results' }, days: ['Mon', 'Tue'] };
+  const search = named('search', { en });
+  expect(textsByName(search)).toEqual({
+    'search.title': 'Search',
+    'search.states.empty': 'No results',
+    'search.days.0': 'Mon',
+    'search.days.1': 'Tue',
+  });
+  const own = { 'search.states.empty': 'Keine Treffer', 'search.days.1': 'Di', title: 'Titel' };
+  expect(textsWith(search, 'de', own)).toEqual({
+    title: 'Search',
+    states: { empty: 'Keine Treffer' },
+    days: ['Mon', 'Di'],
+  });
 });

@@ -6,8 +6,9 @@ import { panelTexts } from '../../i18n/panel-texts.ts';
 import { eventText } from './cluster/event-text.ts';
 import { durationText } from './duration.ts';
 
+// The preview shows a page of the lab, in a sandboxed frame.
 const sources = readdirSync(import.meta.dirname, { recursive: true }).filter((name) =>
-  /(?<!test)\.tsx?$/.test(name),
+  /(?<!test|preview-document)\.tsx?$/.test(name),
 );
 
 test.for(sources)('%s makes no HTML of what it shows', (name) => {

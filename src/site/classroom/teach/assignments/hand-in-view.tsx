@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { LearnerView } from '../../../../classroom/messages/server-messages.ts';
 import type { Assignment } from '../../../../classroom/work/work-schemas.ts';
+import { textsOn } from '../../../../course/lesson-files.ts';
 import { listOf, placeOf } from '../../../work/file-list.ts';
 import { texts } from '../texts.ts';
 import { fetchHandIn, fetchLesson } from './hand-ins.ts';
@@ -22,11 +23,11 @@ async function readFiles(
   const all: HandedFile[] = [];
   for (const [id, files] of Object.entries(await fetchHandIn(assignment, learner))) {
     // An update of the course may have removed the lesson.
-    const start = (await fetchLesson(id).catch(() => undefined))?.files;
+    const start = (await fetchLesson(id).catch(() => undefined))?.files ?? {};
     for (const [key, text] of Object.entries(listOf(files))) {
       const { machine, path } = placeOf(key);
       const name = `${machine}:${path.replace('/home/learner/', '~/')} (${id})`;
-      all.push({ name, text, start: start?.[machine]?.[path] ?? start?.['*']?.[path] ?? '' });
+      all.push({ name, text, start: textsOn(machine, start)[path] ?? '' });
     }
   }
   return all.sort((a, b) => Number(a.start === '') - Number(b.start === ''));
