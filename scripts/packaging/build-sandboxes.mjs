@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { bundle } from '../../src/integration/bundle.ts';
 import { buildContainerFiles } from '../../src/integration/container-files.ts';
 import { packProjectLibrary } from '../../src/integration/project-library.ts';
+import { packageVersion } from '../../src/server/package-root.ts';
 import { root } from '../lib.mjs';
 import { buildEfakPage, packEfak } from './build-efak.mjs';
 import { buildLabTypes } from './lab-types.mjs';
@@ -30,7 +31,7 @@ async function buildStreamsPackage(project) {
   const folder = join(project, 'libs', 'brokerlab');
   await bundle(folder, ['streams', 'typescript', 'typescript-hooks']);
   const exports = { './streams': './streams.mjs', './typescript': './typescript.mjs' };
-  const description = { name: 'brokerlab', version: '0.1.0', type: 'module', exports };
+  const description = { name: 'brokerlab', version: packageVersion(), type: 'module', exports };
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(description, null, 2)}\n`);
   // Creates the same link as `npm install`.
   const link = join(project, 'node_modules', 'brokerlab');

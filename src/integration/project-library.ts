@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { createTar } from 'nanotar';
-import { packageRoot } from '../server/package-root.ts';
+import { packageRoot, packageVersion } from '../server/package-root.ts';
 import { bundleEntries } from './bundle.ts';
 
 const exported = ['streams', 'typescript', 'lab-hosts'];
@@ -13,7 +13,7 @@ export async function packProjectLibrary(outdir: string): Promise<void> {
   const entries = Object.fromEntries(names.map((name) => [name, `src/bin/${name}.ts`]));
   await bundleEntries(outdir, entries, { minifyWhitespace: true });
   const exports = Object.fromEntries(exported.map((name) => [`./${name}`, `./${name}.mjs`]));
-  const manifest = { name: 'brokerlab', version: '0.1.0', type: 'module', exports };
+  const manifest = { name: 'brokerlab', version: packageVersion(), type: 'module', exports };
   writeFileSync(join(outdir, 'package.json'), JSON.stringify(manifest, null, 2));
   const bundled = readdirSync(outdir);
   const files = [

@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { ExitCode } from '../../base/program.ts';
-import { packageRoot } from '../package-root.ts';
+import { packageVersion } from '../package-root.ts';
 import { StartError } from '../server-settings.ts';
 import { Arguments, type Command, print, UsageError, unknown } from './command.ts';
 import { runTool, toolNames } from './tools.ts';
@@ -32,8 +30,7 @@ async function run(
   if (toolNames().includes(tool)) return await runTool(tool, words);
   if (name === 'help' && 0 < words.length) return await run([...words, '--help'], commands);
   if (name === 'help' || isHelp(name)) print(await overview(commands));
-  else if (name === '--version')
-    print(JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')).version);
+  else if (name === '--version') print(packageVersion());
   else {
     const command = await new Map(Object.entries(commands)).get(name)?.();
     if (command === undefined)
