@@ -168,7 +168,7 @@ export function manyPartitionsSection(figures: ManyPartitionsFigures): string[] 
   return [
     `## ${figures.partitions.toLocaleString('en')} partitions with three replicas on three nodes`,
     '',
-    `The clusters take ${figures.rounds} turns, each with new processes. kafkajs creates topics of ${partitionsPerTopic} partitions, one after the other. Apache Kafka responds before it has created the logs. When all nodes report three replicas in sync for each partition, the active controller gets SIGKILL.`,
+    `The clusters run ${figures.rounds} rounds, each with new processes. kafkajs creates topics of ${partitionsPerTopic} partitions, one after the other. Apache Kafka responds before it has created the logs. When all nodes report three replicas in sync for each partition, the active controller gets SIGKILL.`,
     '',
     ...comparisonTable(figures, measures),
   ];

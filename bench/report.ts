@@ -20,12 +20,15 @@ import { toolsSection } from './tools.ts';
 
 /** Writes the text of `docs/PERFORMANCE.md`: the measurements with their conditions, and the ratios. */
 export function toMarkdown(results: BenchResults): string {
+  const [machine = ''] = Object.values(results.measured).map(machineOf);
   return [
     '# Performance',
     '',
-    'Measured by `npm run bench`. Records have 1,024 bytes unless a section says otherwise. Brokers and clients share the machine. A cell with a range has the median, the lowest and the highest figure. Where ranges overlap, a ratio near 1 means a tie.',
+    `\`npm run bench\` writes this page. Unless a section says otherwise, records have 1,024 bytes and the machine is: ${machine}. Brokers and clients share it. Background load is measured before and after each section.`,
     '',
-    ...sectionNames.flatMap((name) => sectionOf(results, name)),
+    'Compared programs run alternately, in rounds. A cell such as “5 (4 to 7)” shows the median, the minimum and the maximum. Where ranges overlap, a ratio near 1 means a tie.',
+    '',
+    ...sectionNames.flatMap((name) => sectionOf(results, name, machine)),
   ].join('\n');
 }
 
@@ -39,7 +42,7 @@ const writers: Readonly<Record<SectionName, (results: BenchResults) => string[]>
   tools: ({ tools }) => written(tools, toolsSection),
   embedded: ({ embedded }) => written(embedded, embeddedSection),
   tab: tabSection,
-  labStart: ({ labStart = [] }) => labStartSection(labStart),
+  labStart: ({ labStart }) => written(labStart, labStartSection),
   tabDisk: ({ tabDisk = [] }) => tabDiskSection(tabDisk),
   streams: ({ streams }) => written(streams, streamsSection),
   streamsOnDisk: ({ streamsOnDisk }) => written(streamsOnDisk, streamsOnDiskSection),
@@ -59,21 +62,21 @@ function written<Figures extends object>(
   return figures === undefined || 'skipped' in figures ? [] : write(figures);
 }
 
-/** Returns a section's heading, the command and conditions of the measurement, and its figures. */
-function sectionOf(results: BenchResults, name: SectionName): string[] {
+/** Returns a section's heading, command and figures. It names its machine only if that is not the usual one. */
+function sectionOf(results: BenchResults, name: SectionName, usualMachine: string): string[] {
   const conditions = results.measured[name];
   if (conditions === undefined) return [];
   const [heading, ...lines] = writers[name](results);
   if (heading === undefined) return [];
-  return [heading, '', `\`npm run bench -- ${name}\`, ${textOf(conditions)}`, ...lines];
+  const { date, otherCores } = conditions;
+  const facts = [`\`npm run bench -- ${name}\``, date];
+  if (machineOf(conditions) !== usualMachine) facts.push(machineOf(conditions));
+  if (otherCores !== undefined) facts.push(`background load ${otherCores.toFixed(2)} cores`);
+  return [heading, '', `${facts.join(', ')}.`, ...lines];
 }
 
-function textOf({ date, processor, cores, memoryGib, node, otherCores }: Conditions): string {
-  const others =
-    otherCores === undefined
-      ? ''
-      : ` Other programs used ${otherCores.toFixed(2)} cores before and after.`;
-  return `on ${date}: ${processor}, ${cores} cores, ${memoryGib} GiB, Node ${node}.${others}`;
+function machineOf({ processor, cores, memoryGib, node }: Conditions): string {
+  return `${processor}, ${cores} cores, ${memoryGib} GiB, Node ${node}`;
 }
 
 function embeddedSection(figures: readonly EmbeddedFigures[]): string[] {

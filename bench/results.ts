@@ -36,7 +36,7 @@ export interface BenchSections {
   readonly tools: ToolFigures;
   readonly scaling: ScalingFigures;
   readonly tab: TabFigures | { readonly skipped: string };
-  readonly labStart: readonly LabStartFigures[];
+  readonly labStart: LabStartFigures;
   readonly tabDisk: readonly RepeatedRuns[];
   readonly streams: StreamsFigures;
   readonly streamsOnDisk: StreamsFigures;
@@ -51,7 +51,6 @@ export interface BenchSections {
 }
 
 export interface LabStartFigures {
-  readonly site: string;
   readonly promptMs: readonly number[];
 }
 

@@ -54,7 +54,7 @@ export function scalingSection({ tool, records, shapes }: ScalingFigures): strin
   return [
     '## How the cost grows',
     '',
-    `Our broker and the unmodified ${tool} producer, with acks=1. After a warm-up of the broker, the rows take ${rounds} turns. A run has ${records.toLocaleString('en')} records, or as many bytes in larger ones. Runs are short, so they include the producer's own warm-up.`,
+    `Our broker and the unmodified ${tool} producer, with acks=1. After a warm-up of the broker, the rows run ${rounds} rounds. A run has ${records.toLocaleString('en')} records, or as many bytes in larger ones. Runs are short, so they include the producer's own warm-up.`,
     '',
     ...table(['partitions', 'record, B', 'records/s', 'MB/s'], rows),
   ];

@@ -1,7 +1,8 @@
 // The report's sections on labs in a browser.
 import type { ProducerFigures } from './perf-tools.ts';
 import type { BenchResults, LabStartFigures, RepeatedRuns } from './results.ts';
-import { headOf, medianOf, row, table } from './tables.ts';
+import { medianOf, table } from './tables.ts';
+import { withRange } from './turns.ts';
 
 export function tabSection(results: BenchResults): string[] {
   const { tab = { skipped: 'left out' } } = results;
@@ -77,17 +78,12 @@ export function tabStreamsSection(
   ];
 }
 
-export function labStartSection(sites: readonly LabStartFigures[]): string[] {
-  const rows = [
-    row('median, ms', sites, ({ promptMs }) => medianOf(promptMs), 0),
-    row('fastest, ms', sites, ({ promptMs }) => Math.min(...promptMs), 0),
-    row('slowest, ms', sites, ({ promptMs }) => Math.max(...promptMs), 0),
-  ];
+export function labStartSection({ promptMs }: LabStartFigures): string[] {
   return [
     '## From *Start lab* to a prompt',
     '',
-    `Chromium opens the first lesson from localhost in a new profile. The mouse moves, and the click comes five seconds later. The two sites take turns, ${sites[0]?.promptMs.length} times.`,
+    `Chromium opens the first lesson from localhost in a new profile. The mouse moves, and the click comes five seconds later. There are ${promptMs.length} runs.`,
     '',
-    ...table(headOf(sites.map(({ site }) => site)), rows),
+    ...table(['', 'tab'], [['click to prompt, ms', withRange(promptMs)]]),
   ];
 }

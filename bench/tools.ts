@@ -46,7 +46,7 @@ export function toolsSection(figures: ToolFigures): string[] {
   return [
     '## Our perf tools beside the Java ones',
     '',
-    `The tools take ${figures.rounds} turns on our broker, after a warm-up of the broker. Each writes ${figures.records.toLocaleString('en')} records to a new topic with acks=1, and reads them.`,
+    `The tools run ${figures.rounds} rounds on our broker, after a warm-up of the broker. Each writes ${figures.records.toLocaleString('en')} records to a new topic with acks=1, and reads them.`,
     '',
     ...comparisonTable(figures, measures),
   ];

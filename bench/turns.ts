@@ -57,7 +57,7 @@ export function comparisonTable<Measures extends Readonly<Record<string, Measure
     const ratio = theirs.length === 0 ? [] : [(ours / bestOther).toFixed(2)];
     return [[title, ...cells.map(withRange), ...ratio]];
   });
-  const ratioHead = columns.length === 2 ? 'ours : theirs' : 'ours : the better one';
+  const ratioHead = columns.length === 2 ? 'ours : theirs' : 'ours : best Kafka';
   const names = columns.map(({ name }) => name);
   return table(['', ...names, ...(names.length === 1 ? [] : [ratioHead])], rows);
 }
