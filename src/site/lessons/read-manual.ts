@@ -10,6 +10,10 @@ export interface ManualPage {
 }
 
 const forContributors = ['ARCHITECTURE.md', 'DEPENDENCIES.md', 'decisions.md'];
+/** Learners' pages first, then those of instructors, authors and Kafka users, as in the README. */
+const order =
+  'WORKBENCH SITE DRILLS BROWSERS CLASSROOM ASSIGNMENTS HOSTING WINDOWS WRITING PACKAGE STREAMS EFAK DIFFERENCES INTEROP PERFORMANCE TROUBLESHOOTING UPGRADING';
+const rankOf = (name: string) => order.indexOf(name.replace(/\..*/, ''));
 const slugOf = (name: string) => name.replace(/\.md$/, '').replace('.', '-').toLowerCase();
 
 /** Renders the users' pages of `docs/`. A link to another file of the repository becomes plain text. */
@@ -17,6 +21,7 @@ export function readManual(root: string): readonly ManualPage[] {
   const names = readdirSync(join(root, 'docs')).filter(
     (name) => name.endsWith('.md') && !forContributors.includes(name),
   );
+  names.sort((a, b) => rankOf(a) - rankOf(b));
   return names.map((name) => {
     const text = readFileSync(join(root, 'docs', name), 'utf8');
     const html = markdownToHtml(text)
