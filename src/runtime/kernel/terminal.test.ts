@@ -92,3 +92,15 @@ test('what was typed ahead in raw mode is a line when a program takes over', asy
   expect(text(await terminal.read(job))).toBe('ahead\n');
   expect(await screen()).toBe('ahead\r\n');
 });
+
+test('lines that are typed ahead are echoed once, however many prompts they wait for', async () => {
+  const { terminal, screen } = open();
+  terminal.type('one\rtwo\r');
+  expect(await screen()).toBe('one\r\ntwo\r\n');
+  terminal.setRaw(true);
+  expect(text(await terminal.read(job))).toBe('one\n');
+  terminal.type('three\r');
+  terminal.setRaw(false);
+  expect(await screen()).toBe('three\r\n');
+  expect(text(await terminal.read(job))).toBe('two\n');
+});

@@ -29,6 +29,9 @@ export class Terminal implements OpenFile {
   #input: Uint8Array<ArrayBuffer>[] = [];
   #readers: { reader: Reader; resolve: (bytes: Uint8Array<ArrayBuffer> | null) => void }[] = [];
   #isHungUp = false;
+  /** The chunks of input that the screen has shown already. */
+  readonly #echoed = new WeakSet<Uint8Array>();
+  #isEchoing = true;
 
   constructor(size: TerminalSize, owner: TerminalOwner) {
     this.size = size;
@@ -83,8 +86,10 @@ export class Terminal implements OpenFile {
   /** Keys typed before a program reads become part of its input. */
   #typeAgain(): void {
     for (const chunk of this.#input.splice(0)) {
+      this.#isEchoing = !this.#echoed.has(chunk);
       for (const key of decoder.decode(chunk)) this.#key(key);
     }
+    this.#isEchoing = true;
   }
 
   #key(key: string): void {
@@ -120,7 +125,9 @@ export class Terminal implements OpenFile {
   }
 
   #finishLine(end: string): void {
-    this.#push(encoder.encode(this.#line.join('') + end));
+    const chunk = encoder.encode(this.#line.join('') + end);
+    this.#echoed.add(chunk);
+    this.#push(chunk);
     this.#line = [];
   }
 
@@ -131,6 +138,7 @@ export class Terminal implements OpenFile {
   }
 
   #echo(text: string): void {
+    if (!this.#isEchoing) return;
     try {
       // Echo needs no back-pressure, because people type slowly.
       this.screen.write(encoder.encode(text))?.catch(() => {});
