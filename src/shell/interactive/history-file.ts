@@ -13,16 +13,36 @@ function historyPath(env: Environment): string | undefined {
   return path === undefined ? undefined : resolvePath(env.cwd, path);
 }
 
+/** A shell that continues an earlier one gets that shell's last command in this variable. */
+const lastCommandName = 'BROKERLAB_LAST_COMMAND';
+
 export async function loadHistory(env: Environment): Promise<void> {
+  const lines = await readHistory(env);
+  const last = inOneLine(env.variables.get(lastCommandName) ?? '');
+  env.variables.unset(lastCommandName);
+  // The file tells whether the command is whole, and whether it was meant to be remembered.
+  const at = lines.lastIndexOf(last);
+  if (at !== -1) lines.push(...lines.splice(at, 1));
+  env.session.history.push(...lines.slice(-historyMax));
+}
+
+async function readHistory(env: Environment): Promise<string[]> {
   const path = historyPath(env);
-  if (path === undefined) return;
+  if (path === undefined) return [];
   try {
-    const text = await readTextFile(env.host.files, path);
-    const lines = text.split('\n').filter((line) => line !== '');
-    env.session.history.push(...lines.slice(-historyMax));
+    return (await readTextFile(env.host.files, path)).split('\n').filter((line) => line !== '');
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
+    return [];
   }
+}
+
+/** Joins the lines of a command, with a semicolon only where the syntax takes one. */
+function inOneLine(command: string): string {
+  return command
+    .replaceAll('\\\n', '')
+    .replaceAll(/(\s(?:do|then|else|in)|^(?:do|then|else)|[|&;{(])[ \t]*\n\s*/gm, '$1 ')
+    .replaceAll(/\n\s*/g, '; ');
 }
 
 /** Saves a line at once, so that a closed tab loses no line. An error while saving is ignored. */
@@ -36,7 +56,7 @@ export async function rememberLine(env: Environment, line: string): Promise<void
   if (path === undefined) return;
   try {
     const file = await openForWriting(path, 'append', env);
-    await file.sink?.write(`${entry.replaceAll('\n', '; ')}\n`);
+    await file.sink?.write(`${inOneLine(entry)}\n`);
     await file.release();
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

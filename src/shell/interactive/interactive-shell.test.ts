@@ -153,6 +153,18 @@ test('history comes back with the arrow and by search', async () => {
   expect(new TextDecoder().decode(await file.read(0, 1000))).toContain('echo first\necho second\n');
 });
 
+test('a new shell recalls whole commands, and the last one of its terminal first', async () => {
+  const { run } = await startShell();
+  await run('echo one \\', '> ');
+  await run('  two');
+  for (const line of ['for n in 3 4', 'do', 'echo n$n']) await run(line, '> ');
+  await run('done');
+  await run("BROKERLAB_LAST_COMMAND=$'echo one \\\\\\n  two' bash");
+  expect(await run('\x1b[A')).toContain('one two\n');
+  expect(await run('!for')).toContain('n3\nn4\n');
+  expect(await run('echo "<$BROKERLAB_LAST_COMMAND>"')).toContain('<>\n');
+});
+
 test('Tab completes commands, files, variables and topics', async () => {
   const { run, terminal, host, see } = await startShell();
   Object.assign(host, { completeTopics: async () => ['orders', 'payments'] });

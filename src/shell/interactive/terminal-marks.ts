@@ -48,7 +48,7 @@ export function changesBetween(before: Exported, after: Exported): VariableChang
   return Object.fromEntries(changed.map((name) => [name, after[name] ?? null]));
 }
 
-const shownMax = 200;
+const shownMax = 2000;
 const variablesLengthMax = 32_000;
 
 function mark(data: string): string {

@@ -81,15 +81,24 @@ async function typeAndWait(view: TerminalView, command: string): Promise<Command
     start.dispose();
     start = view.markRow();
   };
+  // Lines that the learner has typed ahead may run before this function continues.
+  let ownStatus: number | undefined;
+  const isOneCommand = !/(?<!\\)\n/.test(command);
+  const noteEnd = () => {
+    if (isOneCommand && hasRun && view.shell.state !== 'running') ownStatus ??= view.shell.status;
+  };
   view.type(`${command}\n`);
   view.shell.addEventListener('change', markStart);
-  const hasEnded = () => isIdle(view) || (hasRun && view.shell.state === 'typing');
+  view.shell.addEventListener('change', noteEnd);
+  const hasEnded = () =>
+    ownStatus !== undefined || isIdle(view) || (hasRun && view.shell.state === 'typing');
   do {
     await until(view, hasEnded, Number.POSITIVE_INFINITY);
     if (command.includes('\n')) await new Promise((resolve) => setTimeout(resolve, settledMs));
   } while (!hasEnded());
-  const { status } = view.shell;
+  const status = ownStatus ?? view.shell.status;
   view.shell.removeEventListener('change', markStart);
+  view.shell.removeEventListener('change', noteEnd);
   const output = view.textFrom(start.line).replace(/(^|\n)\[\S+@.*\]\$.*$/, '');
   const isWatched = watchedMs < performance.now() - startedAtMs || status === interrupted;
   if (!isWatched && view.shell.state === 'prompt') view.scrollUpTo(start.line);

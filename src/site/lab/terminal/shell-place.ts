@@ -6,6 +6,8 @@ export interface ShellPlace {
   readonly variables?: Readonly<Record<string, string>>;
   /** The setup lines that have run. See `isSetupLine`. */
   readonly setup?: readonly string[];
+  /** What the Up key recalls first. The history file has the commands of all terminals. */
+  readonly lastCommand?: string;
 }
 
 /** Whether a command line only prepares the shell for later ones, as `cd $KAFKA_HOME` does. */

@@ -4,6 +4,7 @@ import { isSetupLine, type ShellPlace } from './shell-place.ts';
 /** `starting`: the shell has not shown its prompt yet. `typing`: the prompt has a line that is not finished. */
 type ShellState = 'starting' | 'prompt' | 'typing' | 'running' | 'ended';
 
+const commandLengthMax = 200;
 const ctrlC = '\u0003';
 const pasteEnd = '\u001b[201~';
 
@@ -13,7 +14,7 @@ const pasteEnd = '\u001b[201~';
  */
 export class ShellWatch extends EventTarget {
   state: ShellState = 'ended';
-  /** The command that runs, or ran last. */
+  /** The start of the command that runs, or ran last. */
   command = '';
   status = 0;
   /** Where the last command has left the shell. The next shell starts there. */
@@ -46,7 +47,9 @@ export class ShellWatch extends EventTarget {
     else if (kind === 'P') this.#change('typing');
     else if (kind === 'D') this.#readEnd(fields);
     else if (kind === 'C') {
-      this.command = fieldOf(fields, 'cmdline_url');
+      const lastCommand = fieldOf(fields, 'cmdline_url');
+      this.command = [...lastCommand].slice(0, commandLengthMax).join('');
+      this.place = { ...this.place, lastCommand };
       this.#change('running');
     }
     return true;
@@ -67,6 +70,7 @@ export class ShellWatch extends EventTarget {
     const setup = new Set(this.place.setup);
     if (this.status === 0 && isSetupLine(this.command)) setup.add(this.command);
     this.place = {
+      ...this.place,
       folder: fieldOf(fields, 'cwd_url'),
       variables: Object.fromEntries(all.filter(([, value]) => typeof value === 'string')),
       setup: [...setup],

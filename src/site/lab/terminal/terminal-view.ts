@@ -1,3 +1,4 @@
+import { PerfLines } from './perf-lines.ts';
 import { signal } from '@preact/signals';
 import { type IMarker, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
@@ -63,7 +64,7 @@ export class TerminalView {
   #markOutput: () => void = () => undefined;
   #hasOutput = false;
   #process: SandboxProcess | undefined;
-  #shown = '';
+  readonly #perfLines: PerfLines;
 
   constructor(options: TerminalViewOptions) {
     this.#options = options;
@@ -71,6 +72,7 @@ export class TerminalView {
       this.#markOutput = resolve;
     });
     this.id = options.id;
+    this.#perfLines = new PerfLines(options.onLine);
     this.element.className = 'terminal';
     this.#terminal = new Terminal({
       ...terminalFont(),
@@ -136,10 +138,11 @@ export class TerminalView {
 
   /** Runs a process in this terminal until it ends. Returns its exit code. */
   async run(sandbox: Sandbox, { machine, command, shown = '' }: TerminalProcess): Promise<number> {
-    this.#shown = shown;
+    this.#perfLines.begin(shown);
     this.fit();
     const { cols: columns, rows } = this.#terminal;
-    const { folder, variables: env = {} } = this.shell.place;
+    const { folder, variables, lastCommand } = this.shell.place;
+    const env = { ...variables, ...(lastCommand && { BROKERLAB_LAST_COMMAND: lastCommand }) };
     const place = folder === '' ? { env } : { env, cwd: folder };
     const process = await sandbox.spawn(machine, command, {
       terminal: { columns, rows },
@@ -294,7 +297,6 @@ export class TerminalView {
   async #pump(output: ReadableStream<Uint8Array>): Promise<void> {
     const reader = output.getReader();
     const decoder = new TextDecoder();
-    let line = '';
     let pendingBytes = 0;
     let resume: () => void = () => undefined;
     for (;;) {
@@ -307,7 +309,7 @@ export class TerminalView {
         this.#terminal.write(piece, () => {
           pendingBytes -= piece.length;
           if (!this.#hasOutput) this.#noticeOutput();
-          line = this.#readLines(line + text);
+          this.#perfLines.read(text);
           resume();
         });
       }
@@ -322,29 +324,6 @@ export class TerminalView {
   #noticeOutput(): void {
     this.#hasOutput = this.screen() !== '';
     if (this.#hasOutput) this.#markOutput();
-  }
-
-  /**
-   * Reports complete lines that look like output of a perf tool. Returns the incomplete last line.
-   */
-  #readLines(text: string): string {
-    const end = text.lastIndexOf('\n');
-    const rest = text.slice(end + 1).slice(-1000);
-    if (end === -1) return rest;
-    for (const line of text.slice(0, end).split('\n')) {
-      if (/MB\/sec|^\d{4}-\d\d-\d\d /.test(line))
-        this.#options.onLine(line.trim(), this.#command());
-    }
-    return rest;
-  }
-
-  /** Returns the last perf command on the screen. The newest output belongs to it. */
-  #command(): string {
-    if (this.#shown !== '') return this.#shown;
-    const { length } = this.#terminal.buffer.active;
-    const lines = printedLines(this.#terminal, Math.max(0, length - 400));
-    const line = lines.findLast(({ text }) => /kafka-(producer|consumer)-perf-test/.test(text));
-    return line?.text.replace(/^.*?[$#>] /, '').trim() ?? '';
   }
 }
 
