@@ -45,6 +45,8 @@ export const workbenchEn = {
   editLocked: 'The lab is repeating the earlier steps. Your text comes back after that.',
   draftIsBack: 'Your unsaved changes are back. Ctrl-S saves them.',
   ranUnsaved: 'Not saved: {names}. Commands see the old text until you save.',
+  runsOldText: '{name} is still running the old code. Restart it to use your changes.',
+  javaArrow: 'In TypeScript, a lambda’s arrow is =>, not ->.',
   widePunctuation: '{sign} is Chinese punctuation. Type {ascii} in English mode.',
   saveFailed: '{name} could not be saved: {reason}',
   notText:

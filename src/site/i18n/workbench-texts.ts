@@ -47,6 +47,8 @@ const zh: WorkbenchTexts = {
   editLocked: '正在重放前面的步骤，暂时不能编辑。结束后会还原你的代码。',
   draftIsBack: '已恢复上次没有保存的修改。按 Ctrl-S 保存。',
   ranUnsaved: '{names} 还没有保存。保存之前，命令读到的是旧内容。',
+  runsOldText: '正在运行的 {name} 还是旧代码。重新启动后，修改才会生效。',
+  javaArrow: 'TypeScript 的 lambda 箭头是 =>，不是 ->。',
   widePunctuation: '{sign} 是中文标点。请切换到英文输入，改成 {ascii}',
   saveFailed: '{name} 保存失败：{reason}',
   notText:

@@ -123,7 +123,9 @@ export class Editor implements StepsEditor {
 
   /** Runs a command of the text. Saves all files first, because a command may read any of them. */
   saveAndRun(command: TerminalCommand): Promise<RunOutcome> {
-    return this.#context.runner.runCommand(command, () => this.saveAll());
+    const open = [...this.#files.values()].filter(({ machine }) => machine === command.machine);
+    const paths = open.map(({ path }) => path);
+    return this.#context.runner.runCommand(command, () => this.saveAll(), paths);
   }
 
   async saveAll(): Promise<void> {

@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { isJava } from '../../../base/is-java.ts';
 import { fill } from '../../../ui/translate.ts';
 import { download } from '../../islands/download.ts';
@@ -77,7 +77,11 @@ function FileView(props: FileProps): VNode {
   useEffect(() => {
     if (isSeen.value) context.current.value = file;
   }, [isSeen.value]);
+  const [isOutdated, setOutdated] = useState(false);
   useRepeat(isSeen.value && file.isProgram, notesEveryMs, async () => {
+    const runsOldText = await context.runner.isOutdated(file.machine, file.path);
+    setOutdated(runsOldText);
+    if (runsOldText) return file.editor.showNotes(new Map());
     // Unsaved text has other line numbers than the program, so the notes move with the edits instead.
     const notes = await readLineNotes(file, context);
     if (notes.size === 0 || !file.isUnsaved.value) file.editor.showNotes(notes);
@@ -87,7 +91,7 @@ function FileView(props: FileProps): VNode {
       <Offer {...props} />
       <Embedded node={file.editor.element} />
       <p class="program-status" role="status">
-        {file.status.value}
+        {file.status.value || (isOutdated && fill(context.words.runsOldText, { name: file.name }))}
       </p>
     </div>
   );

@@ -92,7 +92,7 @@ export class OpenFile implements FilePlace {
     const { typeCheck } = await import('./type-check.ts');
     const files = await readProject(sandbox().files, this.machine, this.path);
     files.set(this.path, this.editor.content);
-    this.editor.addChecks(await typeCheck(this.path, files, words.widePunctuation));
+    this.editor.addChecks(await typeCheck(this.path, files, words));
   }
 }
 

@@ -65,3 +65,20 @@ test('a command that saves and runs the watched program starts it once', async (
   );
   expect(events).toEqual(['start', 'start']);
 });
+
+test.each([
+  { command: 'node A.ts', terminal: 2, after: ['SIGINT', 'start'] },
+  { command: 'node A.ts --port 2', terminal: 2, after: [] },
+  { command: 'node A.ts', terminal: 3, after: [] },
+])(
+  'a save restarts `$command` of the text in terminal $terminal, or reports it as outdated',
+  async ({ after, ...line }) => {
+    const { events, runner } = slowProgram();
+    await runner.runCommand({ machine: 'worker1', ...line }, async () => {}, ['/A.ts']);
+    expect(await runner.isOutdated('worker1', '/A.ts')).toBe(false);
+    void runner.saved('worker1', '/A.ts');
+    await vi.runAllTimersAsync();
+    expect(events).toEqual(['start', ...after]);
+    expect(await runner.isOutdated('worker1', '/A.ts')).toBe(after.length === 0);
+  },
+);

@@ -26,6 +26,8 @@ export class ProgramRunner {
   readonly #watched = new Map<string, WatchedProgram>();
   /** Files whose old program is ending. A second request would start them twice. */
   readonly #starting = new Set<string>();
+  /** By file: the processes that ran when it was saved, and that the learner has to restart. */
+  readonly #outdated = new Map<string, readonly number[]>();
 
   constructor(
     sandbox: () => Sandbox,
@@ -49,24 +51,39 @@ export class ProgramRunner {
     return this.#restart(path, { machine, ifBusy: 'interrupt', takesFocus: true }, save);
   }
 
-  /** Runs a command line after `save`. If the line starts the watched program, the save does not. */
-  async runCommand(command: TerminalCommand, save: () => Promise<void>): Promise<RunOutcome> {
-    const { machine } = command;
+  /**
+   * Runs a command line after `save`. If the line does what *Run* does for one of the `open` files, that program is
+   * watched from now on. If the line starts the watched program, the save does not.
+   */
+  async runCommand(
+    command: TerminalCommand,
+    save: () => Promise<void>,
+    open: readonly string[] = [],
+  ): Promise<RunOutcome> {
+    const { machine, terminal } = command;
+    const words = command.command.split(/\s+/);
     const program = this.#watched.get(machine);
-    if (program === undefined || !runsFile(command.command.split(/\s+/), program.path)) {
+    const isLikeRun = words.length === 2 && terminal === this.#terminalOf(machine);
+    const path = [program?.path, ...(isLikeRun ? open : [])].find(
+      (each) => each !== undefined && runsFile(words, each),
+    );
+    if (path === undefined) {
       await save();
       return this.#runInTerminal(command);
     }
-    this.#watched.delete(machine);
-    await save().finally(() => this.#watched.set(machine, program));
-    return this.#start(program.path, command);
+    if (program?.path === path) this.#watched.delete(machine);
+    await save().finally(() => program && this.#watched.set(machine, program));
+    return this.#start(path, command);
   }
 
-  /** Restarts a program that was started with `run`, if it still runs or has crashed. */
+  /** Restarts the watched program, if it still runs or has crashed. */
   async saved(machine: string, path: string): Promise<void> {
+    const key = `${machine}:${path}`;
     const program = this.#watched.get(machine);
-    if (program?.path !== path || this.#starting.has(`${machine}:${path}`)) return;
-    const isRunning = await this.isRunning(machine, path);
+    if (this.#starting.has(key)) return;
+    const pids = await this.#pids(machine, path);
+    if (program?.path !== path) return void this.#outdated.set(key, pids);
+    const isRunning = 0 < pids.length;
     if (!isRunning && !program.hasCrashed) return;
     // Since a crash, the learner may have started something else in the program's terminal.
     const ifBusy = isRunning ? 'interrupt' : 'elsewhere';
@@ -109,6 +126,13 @@ export class ProgramRunner {
 
   async isRunning(machine: string, path: string): Promise<boolean> {
     return 0 < (await this.#pids(machine, path)).length;
+  }
+
+  /** Whether the program runs with the text that its file had before the last save. */
+  async isOutdated(machine: string, path: string): Promise<boolean> {
+    const outdated = this.#outdated.get(`${machine}:${path}`) ?? [];
+    if (outdated.length === 0) return false;
+    return (await this.#pids(machine, path)).some((pid) => outdated.includes(pid));
   }
 
   async stop(machine: string, path: string): Promise<StopOutcome> {

@@ -4,8 +4,7 @@ import type { Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, keymap, ViewPlugin } from '@codemirror/view';
 import type { WorkerShape } from '@valtown/codemirror-ts/worker';
 import { wrap } from 'comlink';
-import { asciiTwinOf } from '../../../base/wide-punctuation.ts';
-import { fill } from '../../../ui/translate.ts';
+import { type ErrorWords, explainErrors } from './explain-errors.ts';
 
 let started: Promise<WorkerShape> | undefined;
 
@@ -23,23 +22,18 @@ function startWorker(): Promise<WorkerShape> {
   return started;
 }
 
-/**
- * Type errors, completion and types on hovering for the program `path`. `files` are its neighbours by path.
- * `widePunctuation` is the message for a sign of a Chinese input method.
- */
+/** Type errors, completion and types on hovering for the program `path`. `files` are its neighbours by path. */
 export async function typeCheck(
   path: string,
   files: ReadonlyMap<string, string>,
-  widePunctuation: string,
+  words: ErrorWords,
 ): Promise<Extension> {
   const worker = await startWorker();
   for (const [each, code] of files) await worker.updateFile({ path: each, code });
-  const lint = async ({ state }: EditorView) =>
-    (await worker.getLints({ path, diagnosticCodesToIgnore: [] })).map((found) => {
-      const sign = state.sliceDoc(found.from, found.from + 1);
-      const ascii = asciiTwinOf(sign);
-      return ascii ? { ...found, message: fill(widePunctuation, { sign, ascii }) } : found;
-    });
+  const lint = async ({ state }: EditorView) => {
+    const errors = await worker.getLints({ path, diagnosticCodesToIgnore: [] });
+    return explainErrors(errors, state.doc.toString(), words);
+  };
   return [
     // Messages to the worker keep their order, so each question is about the newest text. The first
     // message covers what the learner has typed while the compiler was loading.

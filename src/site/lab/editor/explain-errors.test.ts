@@ -1,0 +1,20 @@
+import ts from 'typescript';
+import { expect, test } from 'vitest';
+import { explainErrors } from './explain-errors.ts';
+
+const words = { javaArrow: 'arrow', widePunctuation: '{sign} for {ascii}' };
+
+function explain(source) {
+  const { diagnostics } = ts.transpileModule(source, { reportDiagnostics: true });
+  const errors = diagnostics.map(({ start }) => ({ from: start, message: 'other' }));
+  return explainErrors(errors, source, words).map(({ from, message }) => [from, message]);
+}
+
+test.each([
+  ['lines.filter((k, w) -> w.length() > 3)', [[20, 'arrow']]],
+  ['lines.mapValues(w -> w.trim())', [[18, 'arrow']]],
+  ["print('a -> b'", [[14, 'other']]],
+  ['print(1)；', [[8, '； for ;']]],
+])('the errors of %s', (source, expected) => {
+  expect(explain(source)).toEqual(expected);
+});
