@@ -146,14 +146,14 @@ export const en = {
   openInPreview: 'Open in the preview',
   restored: 'Your files from {when} are back. The cluster is new: topics are not kept.',
   labIsBack:
-    'Your machines are back as they were on {when}. Later writes are lost. Kafka needs some seconds to start.',
+    'Your machines are back as they were on {when}. Kafka needs a few seconds to start.',
   partitionsNotBack: '{partitions} had too many records to keep, and is empty now.',
   takeOther: 'Take the machines of {when} instead',
   goOn: 'Continue',
   endedWithPage:
     '(The page was closed here. Programs in the background run again, without output here. ps lists them.)',
   programEndedWithPage:
-    '(This program ended with the page: {running}\nStart it again if the next step needs it.)',
+    '(This program ended with the page: {running}\nStart it again if the next step needs it. Records that it had read but not committed are read again.)',
   updated: 'The course was updated. Reload this page once, so that everything in the lab works.',
   reload: 'Reload',
   stepNotKept:
@@ -161,7 +161,7 @@ export const en = {
   storageFull: 'Its storage is full.',
   notKept: 'This browser cannot keep your machines: {reason} They end when you leave this page.',
   tooLarge:
-    'Partitions with too many records to save start empty, at offset 0, after a reload: {partitions}.',
+    'The browser cannot save this many records. If you reload the page, these partitions will be empty: {partitions}.',
   stepIsGone: 'This step is no longer part of the lesson.',
   startFresh: 'Start fresh',
   drawingTopic: 'topic {topic}',

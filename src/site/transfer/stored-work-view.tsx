@@ -1,3 +1,4 @@
+import { isOpenElsewhere } from '../work/open-slots.ts';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { fill } from '../../ui/translate.ts';
@@ -63,6 +64,7 @@ function Lesson({ lesson, remove }: LessonProps): VNode {
       <div>
         <strong>{url ? <a href={url}>{title}</a> : title}</strong>
         <small>{fill(text.lessonHas, counts)}</small>
+        {0 < counts.files && <small>{namesOf(Object.keys(files))}</small>}
         {0 < Object.keys(drafts).length && (
           <small>{fill(text.drafts, { names: namesOf(Object.keys(drafts)) })}</small>
         )}
@@ -81,15 +83,17 @@ function Lesson({ lesson, remove }: LessonProps): VNode {
           {text.deleteLesson}
         </button>
       </div>
-      {labs.map(({ id: slot, savedAtMs, sizeBytes }) => (
+      {labs.map(({ id: slot, savedAtMs, sizeBytes }, at) => (
         <small key={slot} class="stored-lab">
           {fill(text.lab, {
             when: new Date(savedAtMs).toLocaleString(lang, {
               dateStyle: 'medium',
-              timeStyle: 'short',
+              timeStyle: 'medium',
             }),
             size: Math.max(0.1, sizeBytes / 2 ** 20).toFixed(1),
           })}
+          {isOpenElsewhere(slot) && ` · ${text.labIsOpen}`}
+          {at === 0 && 1 < labs.length && ` · ${text.labIsNewest}`}
           <button
             type="button"
             class="quiet"

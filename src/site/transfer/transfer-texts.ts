@@ -31,6 +31,8 @@ const en = {
   leftOut:
     'Only on the machines, and in no export or hand-in (over 256 KiB, not text, or beyond 2,000 files): {names}',
   lab: 'Machines of {when}, {size} MiB',
+  labIsOpen: 'open in another tab',
+  labIsNewest: 'newest',
   downloadFiles: 'Download files',
   deleteLesson: 'Delete all',
   deleteLab: 'Delete machines',
@@ -73,6 +75,8 @@ const zh: typeof en = {
   drafts: '未保存的文本：{names}',
   leftOut: '只保存在机器上，不会导出或提交（超过 256 KiB、不是文本，或超出 2,000 个文件）：{names}',
   lab: '{when} 的机器，{size} MiB',
+  labIsOpen: '正在另一个标签页中使用',
+  labIsNewest: '最新',
   downloadFiles: '下载文件',
   deleteLesson: '全部删除',
   deleteLab: '删除机器',

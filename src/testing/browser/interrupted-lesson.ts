@@ -28,6 +28,7 @@ const interruptions = {
   },
   async 'other language'(page) {
     const before = await page.evaluate<string>('location.pathname');
+    await page.evaluate('window.confirm = () => true');
     await page.evaluate("document.querySelector('.site-tools a[hreflang]').click()");
     const isThere = `document.readyState === 'complete' && location.pathname !== '${before}'`;
     await until(page, isThere);

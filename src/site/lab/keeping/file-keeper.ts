@@ -117,7 +117,7 @@ export class FileKeeper {
   }
 
   #settle(key: string): void {
-    if (key.includes('/node_modules/')) return;
+    if (!isWork(key)) return;
     clearTimeout(this.#timers.get(key));
     // After a failure, the next flush finds the file by its hash.
     const copy = () =>
@@ -132,7 +132,7 @@ export class FileKeeper {
     for (const [machine, files] of Object.entries(await this.#sandbox.snapshotChanges())) {
       for (const [path, file] of Object.entries(files)) {
         const isWatched = folders.some((folder) => path.startsWith(`${folder}/`));
-        if (file === null || !isWatched || path.includes('/node_modules/')) continue;
+        if (file === null || !isWatched || !isWork(path)) continue;
         const content =
           typeof file.content === 'string' ? { text: file.content } : contentOf(file.content);
         if (typeof content === 'object') hashes[machine + path] = hashOf(content.text);
@@ -154,7 +154,7 @@ export class FileKeeper {
 
   async #copy(keys: readonly string[]): Promise<void> {
     const contents: (readonly [string, Content])[] = [];
-    for (const key of keys) {
+    for (const key of keys.filter(isWork)) {
       clearTimeout(this.#timers.get(key));
       this.#timers.delete(key);
       contents.push([key, await this.#read(key)]);
@@ -223,6 +223,11 @@ export class FileKeeper {
     const { machine, path } = placeOf(key);
     await this.#sandbox.files.write(machine, path, text).catch(() => undefined);
   }
+}
+
+/** The machines keep these files too, but the learner has not written them. */
+function isWork(path: string): boolean {
+  return !path.includes('/node_modules/') && !path.endsWith('/.bash_history');
 }
 
 function contentOf(bytes: Uint8Array): Content {

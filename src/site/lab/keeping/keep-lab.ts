@@ -184,6 +184,10 @@ export class LabKeeping implements HeldLab {
     }
   }
 
+  get #runsPrograms(): boolean {
+    return Object.values(this.#lab.screens()).some(({ running }) => running !== '');
+  }
+
   #keepScreens(): void {
     if (this.#lab.sandbox() !== undefined && this.#takenSlot === undefined)
       keepScreens(this.#lab.slot(), this.#lab.screens());
@@ -198,6 +202,7 @@ export class LabKeeping implements HeldLab {
     if (link.target !== '' || link.hasAttribute('download')) return;
     if (link.origin !== location.origin || link.pathname === location.pathname) return;
     event.preventDefault();
+    if (link.hreflang !== '' && this.#runsPrograms && !confirm(words.switchEndsPrograms)) return;
     const deadline = new Promise((resolve) => setTimeout(resolve, leaveDeadlineMs));
     void Promise.race([flushTab(), deadline]).finally(() => location.assign(link.href));
   }
