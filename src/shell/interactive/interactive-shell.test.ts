@@ -5,9 +5,10 @@ import { runShell } from '../shell.ts';
 
 const prompt = '[learner@worker1 ~]$ ';
 
-async function startShell(programs: Record<string, TestProgram> = {}) {
+async function startShell(programs: Record<string, TestProgram> = {}, environment = {}, history = '') {
   const terminal = new TestTerminal();
-  const host = await new VirtualShellHost({ terminal, programs }).prepare();
+  const host = await new VirtualShellHost({ terminal, programs, environment }).prepare();
+  if (history !== '') host.write('/home/learner/.bash_history', history);
   terminal.onKeySignal = (signal, foreground) => {
     if (foreground === 'shell') host.signal(signal);
     else host.table.get(foreground)?.signal(signal);
@@ -154,12 +155,14 @@ test('history comes back with the arrow and by search', async () => {
 });
 
 test('a new shell recalls whole commands, and the last one of its terminal first', async () => {
-  const { run } = await startShell();
-  await run('echo one \\', '> ');
-  await run('  two');
-  for (const line of ['for n in 3 4', 'do', 'echo n$n']) await run(line, '> ');
-  await run('done');
-  await run("BROKERLAB_LAST_COMMAND=$'echo one \\\\\\n  two' bash");
+  const first = await startShell();
+  await first.run('echo one \\', '> ');
+  await first.run('  two');
+  for (const line of ['for n in 3 4', 'do', 'echo n$n']) await first.run(line, '> ');
+  await first.run('done');
+  const history = await first.run('cat ~/.bash_history');
+  const environment = { BROKERLAB_LAST_COMMAND: 'echo one \\\n  two' };
+  const { run } = await startShell({}, environment, history.replace(prompt, ''));
   expect(await run('\x1b[A')).toContain('one two\n');
   expect(await run('!for')).toContain('n3\nn4\n');
   expect(await run('echo "<$BROKERLAB_LAST_COMMAND>"')).toContain('<>\n');

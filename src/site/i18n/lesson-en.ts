@@ -145,8 +145,7 @@ export const en = {
   inJava: 'The same in Java',
   openInPreview: 'Open in the preview',
   restored: 'Your files from {when} are back. The cluster is new: topics are not kept.',
-  labIsBack:
-    'Your machines are back as they were on {when}. Kafka needs a few seconds to start.',
+  labIsBack: 'Your machines are back as they were on {when}. Kafka needs a few seconds to start.',
   partitionsNotBack: '{partitions} had too many records to keep, and is empty now.',
   takeOther: 'Take the machines of {when} instead',
   goOn: 'Continue',

@@ -153,7 +153,8 @@ export const zh: LessonTexts = {
   takeOther: '改用 {when} 的机器',
   goOn: '继续',
   endedWithPage: '（页面在这里关闭过。后台程序已重新运行，但输出不再显示在这里。用 ps 可以查看。）',
-  programEndedWithPage: '（这个程序已随页面结束：{running}\n如果下一步需要它，请重新启动。它已读取但尚未提交的记录会被再读一遍。）',
+  programEndedWithPage:
+    '（这个程序已随页面结束：{running}\n如果下一步需要它，请重新启动。它已读取但尚未提交的记录会被再读一遍。）',
   updated: '课程已更新。请重新加载一次页面，实验的各项功能才能正常使用。',
   reload: '重新加载',
   stepNotKept: '浏览器的存储空间已满或被禁用，无法保存这一步。在关闭此标签页之前，它仍算通过。',

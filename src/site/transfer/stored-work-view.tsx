@@ -1,4 +1,3 @@
-import { isOpenElsewhere } from '../work/open-slots.ts';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { fill } from '../../ui/translate.ts';
@@ -7,6 +6,7 @@ import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { download } from '../islands/download.ts';
 import { forgetSlot } from '../work/lab-slot.ts';
+import { isOpenElsewhere } from '../work/open-slots.ts';
 import { deleteLesson, readStoredWork, type StoredLesson, zipOf } from '../work/stored-work.ts';
 import { transferTexts } from './transfer-texts.ts';
 

@@ -1,4 +1,3 @@
-import { fileDeleted, filesArrived } from '../../islands/page-signals.ts';
 import { FileError } from '../../../base/file-system.ts';
 import {
   type SavedFiles,
@@ -7,6 +6,7 @@ import {
   withoutPath,
 } from '../../../course/progress.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
+import { fileDeleted, filesArrived } from '../../islands/page-signals.ts';
 import { readSaves } from '../../work/drafts.ts';
 import { filesOf, listOf, placeOf } from '../../work/file-list.ts';
 import { freePath } from '../../work/free-path.ts';

@@ -27,7 +27,8 @@ const zh: typeof en = {
   saveSeparately: '另存为独立的实验',
   takeBack: '从那个标签页接管回来',
   takeBackSure: '要改用另一个标签页的机器吗？只存在于当前机器上的改动会丢失。',
-  switchEndsPrograms: '切换语言会重新加载页面，终端里正在运行的程序会停止，文件和主题会保留。现在切换吗？',
+  switchEndsPrograms:
+    '切换语言会重新加载页面，终端里正在运行的程序会停止，文件和主题会保留。现在切换吗？',
   manage: '查看已保存的内容',
   muchStored: '已保存的实验在这个浏览器里占用了 {size} GiB，不再需要的可以删除。',
   draftLost: '浏览器没有空间暂存 {name} 的未保存修改。离开前请先保存文件。',

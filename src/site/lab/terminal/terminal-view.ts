@@ -1,6 +1,6 @@
-import { PerfLines } from './perf-lines.ts';
 import { signal } from '@preact/signals';
 import { type IMarker, Terminal } from '@xterm/xterm';
+import { PerfLines } from './perf-lines.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { Sandbox, SandboxProcess } from '../../../runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
