@@ -4,7 +4,12 @@ import { type BuildOptions, build } from 'esbuild';
 import { packageRoot } from '../server/package-root.ts';
 
 /** Keeps the install small. Names stay, and lines are short enough for Node to print one with an error. */
-export const compactOutput: BuildOptions = { minifyWhitespace: true, lineLimit: 200 };
+export const compactOutput: BuildOptions = {
+  minifyWhitespace: true,
+  minifySyntax: true,
+  charset: 'utf8',
+  lineLimit: 200,
+};
 
 /** Empties `outdir` and writes `<name>.mjs` for each file `src/bin/<name>.ts`. */
 export async function bundle(outdir: string, names: readonly string[]): Promise<void> {
