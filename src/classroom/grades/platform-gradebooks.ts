@@ -1,9 +1,12 @@
 import type { LearnerView } from '../messages/server-messages.ts';
+import { numbered } from '../people/display-name.ts';
 import type { Assignment } from '../work/work-schemas.ts';
 import { gradeIn } from './assignment-rows.ts';
 import type { GradeRows } from './gradebook.ts';
 
-// The headers stay English in every language. A learner who has not begun gets an empty cell, and not 0.
+// The headers stay English in every language. A learner who has not begun gets no grade, and not 0.
+
+const canvasColumns = ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section'];
 
 /**
  * Canvas requires these five columns in this order (`lib/gradebook_importer.rb`). It finds a learner by the SIS id or
@@ -14,14 +17,7 @@ export function canvasGradebook(
   assignments: readonly Assignment[],
 ): GradeRows {
   return [
-    [
-      'Student',
-      'ID',
-      'SIS User ID',
-      'SIS Login ID',
-      'Section',
-      ...assignments.map(({ title }) => title),
-    ],
+    [...canvasColumns, ...canvasTitles(assignments)],
     ['Points Possible', '', '', '', '', ...assignments.map(({ points }) => points)],
     ...learners.map((learner) => [
       learner.name,
@@ -34,7 +30,28 @@ export function canvasGradebook(
   ];
 }
 
-/** Moodle finds a learner by the ID number and refuses a file with an empty one, so those learners are left out. */
+/**
+ * Canvas reads `Lab (2)` as its assignment with the id 2, drops a column whose title contains the name of a total, and
+ * gives two columns with one title the grades of the first.
+ */
+function canvasTitles(assignments: readonly Assignment[]): readonly string[] {
+  const taken = new Set(canvasColumns.map((each) => each.toLowerCase()));
+  return assignments.map(({ title }) => {
+    const safe = title
+      .replace(/\s\((\d+)\)$/, ' [$1]')
+      .replaceAll(/(?<=(Current|Final|Override) )(Score|Points|Grade)/g, (word) =>
+        word.toLowerCase(),
+      );
+    const unique = numbered(safe, taken);
+    taken.add(unique.toLowerCase());
+    return unique;
+  });
+}
+
+/**
+ * Moodle finds a learner by the ID number. It gives a row without one to the learner of the row before
+ * (`grade/import/csv/classes/load_data.php`), so those learners are left out.
+ */
 export function moodleGradebook(
   learners: readonly LearnerView[],
   assignments: readonly Assignment[],

@@ -389,6 +389,16 @@ test('Show me costs the points of open steps, and the gradebook has the forms of
     'Ada,,007,,,3.33',
     'Bo,,,,,',
   ]);
+  const titled = ['Lab', 'Lab', 'Lab (2)', 'Final Grade'].map((title) => ({
+    ...assignment,
+    title,
+  }));
+  expect(canvasGradebook([], titled)[0]?.slice(5)).toEqual([
+    'Lab',
+    'Lab 2',
+    'Lab [2]',
+    'Final grade',
+  ]);
   expect(moodleGradebook(learners, assignments).map(String)).toEqual([
     'ID number,Full name,Lab,Lab (Feedback)',
     '007,Ada,3.33,',
