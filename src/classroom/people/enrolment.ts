@@ -2,7 +2,8 @@ import type { Person } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import type { Room } from '../room/room.ts';
 import { tellSaved } from '../work/saved-files.ts';
-import { nameKey, visibleText } from './display-name.ts';
+import { visibleText } from './display-name.ts';
+import { matchRoster } from './match-roster.ts';
 import { remove } from './removal.ts';
 
 /**
@@ -14,14 +15,8 @@ export async function enrol(room: Room, listed: readonly Person[]): Promise<void
   const numbers = people.flatMap(({ id }) => id || []);
   if (new Set(numbers).size < numbers.length) throw new RejectedError('number-taken');
   const { learners, settings } = room.state;
-  const unmatched = [...learners.all];
-  const added = people.filter(({ id, name }) => {
-    const at = unmatched.findIndex((each) =>
-      id === '' ? each.isEnrolled && nameKey(each.name) === nameKey(name) : each.number === id,
-    );
-    if (0 <= at) unmatched.splice(at, 1);
-    return at < 0;
-  });
+  const known = matchRoster(people, learners.all);
+  const added = people.filter((_, at) => known[at] === undefined);
   const learnersMax = Math.min(settings.learnersMax, room.options.learnersMax);
   if (learnersMax < learners.present.length + added.length) throw new RejectedError('full');
   await room.record({ type: 'locked', isLocked: true });

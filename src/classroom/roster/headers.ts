@@ -1,20 +1,23 @@
 export type Row = readonly string[];
 
-/** Column headers, in lower case and with letters only. The languages are those of the platforms' common exports. */
+/** Column headers, in lower case and with letters only. Moodle translates them, and Canvas does not. */
 export const headers = {
   name: /^((学生|学员|學生)?(姓名|名字)(name)?|(student|learner|full)?names?|student|学生|学员|學生|氏名|全名|nom|nomcomplet|nombre|nombrecompleto|nome|nomecompleto|vollständigername|teilnehmerin|étudiant|estudiante)$/,
   /** The whole name if it stands alone, and else the part that no other column has. */
   namePart: /^(name|名字|nom|nombre|nome)$/,
   given: /^((first|given)names?|名|vorname|prénom)$/,
   family:
-    /^((last|family|sur)name|姓氏?|nachname|familienname|nomdefamille|apellidos?|sobrenome|cognome)$/,
-  id: /^((学生)?[学學][号號].*|学籍号|学籍番号|学?工号|学[生员]编号|(student|matriculation)(id|no|number)|学生id|id(number|nummer|号码?|ナンバー)|sis(user|用户|benutzer)id|orgdefinedid|matrikel(nummer|nr)|numéro(didentification|détudiant|étudiant)|númerode(id|identificação))$/,
+    /^((last|family|sur)name|姓氏?|nachname|familienname|nomdefamille|apellidos?|apelido|sobrenome|cognome)$/,
+  id: /^((学生)?[学學][号號].*|学籍号|学籍番号|学?工号|学[生员]编号|(student|matriculation)(id|no|number)|学生id|id(number|nummer|号码?|ナンバー?)|sis(user|用户|benutzer)id|orgdefinedid|matrikel(nummer|nr)|numéro(didentification|détudiant|étudiant)|númerode(id|identificação)|codiceidentificativo)$/,
   /** Counts only if no column matches `id`. */
   vagueId: /^(id|number|编号|identifier)$/,
   /** Counts only if no learner has a student number. */
-  username: /^(username|用户名|benutzername|anmeldename)$/,
+  username:
+    /^(username|用户名|ユーザー?名|benutzername|anmeldename|nomdutilisateur|nombredeusuario|nomedeutilizador)$/,
   email:
-    /^(email|电子邮[件箱]|電子郵件|邮箱|メール|adresse(de)?(courriel|email)|correo|direccióndecorreo|endereçodeemail)/,
+    /^(email|电子邮[件箱]|電子郵件|邮箱|メール|adresse(de)?(courriel|email)|correo|direccióndecorreo|endereçodeemail|indirizzoemail)/,
+  status:
+    /^((enroll?ment|registration|student)?status|availability|(选课|学籍|修读|在读)?状态|狀態|ステータス|statut|estado|stato)$/,
   rowNumber: /^(序号|no|)$/,
 } as const;
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { readRoster } from './read-roster.ts';
+import { isAbsent, readRoster } from './read-roster.ts';
 import { sheetsOfFile, sheetsOfText } from './sheets.ts';
 
 const people = [
@@ -40,7 +40,6 @@ test.each(
     'a total in the last column': '姓名,学号,序号\n李娜,0023001,1\n周杰,0023002,2\n,2,合计',
     'Moodle in Chinese':
       '名字,姓氏,学号,电子邮件地址\n娜,李,0023001,a@example.edu\n杰,周,0023002,b@example.edu',
-    'Moodle in German': 'Vorname;Nachname;ID-Nummer\n娜;李;0023001\n杰;周;0023002',
     'a French list, whose Nom is the family name':
       'Nom,Prénom,Numéro étudiant\n李,娜,0023001\n周,杰,0023002',
     Brightspace:
@@ -63,6 +62,65 @@ test.each(
   }),
 )('reads %s', async (_, file) => {
   expect((await read(file)).people).toEqual(people);
+});
+
+// The headers are those of Moodle's language packs: given name, family name, ID number, username, e-mail address.
+test.each([
+  '名,姓,学号,用户名,电子邮件地址',
+  '名,姓,IDナンバ,ユーザ名,メールアドレス',
+  'Vorname,Nachname,ID-Nummer,Anmeldename,E-Mail-Adresse',
+  'Prénom,Nom de famille,Numéro d’identification,Nom d’utilisateur,Adresse de courriel',
+  'Nombre,Apellido(s),Número de ID,Nombre de usuario,Dirección de correo',
+  'Nome,Apelido,Número de identificação (ID),Nome de utilizador,E-mail',
+  'Nome,Cognome,Codice identificativo,Username,Indirizzo email',
+])('reads Moodle’s export with the header %s', async (header) => {
+  const withId = async (id: string) =>
+    (await read(`${header},Lab\nAda,Lovelace,${id},ada,ada@example.edu,10`)).people;
+  expect(await withId('007')).toEqual([{ id: '007', name: 'Ada Lovelace' }]);
+  expect(await withId('')).toEqual([{ id: 'ada', name: 'Ada Lovelace' }]);
+});
+
+test('Canvas’s test student is left out in any language, and people whose logins look like its login stay', async () => {
+  const header = 'Student,ID,SIS User ID,SIS Login ID,Section';
+  const [one, two] = ['5f2c'.repeat(10), 'a9'.repeat(20)];
+  expect((await read(`${header}\nAda,7,,ada,A\n"prueba, de",9,,${one},A`)).people).toEqual([
+    { id: '', name: 'Ada' },
+  ]);
+  expect((await read(`${header}\nAda,7,,${one},A\nBo,9,,${two},A`)).people).toHaveLength(2);
+});
+
+test.each([
+  ['Windows-1252', '1;J\xfcrgen M\xfcller\n2;Jos\xe9 Garc\xeda', ['Jürgen Müller', 'José García']],
+  ['Windows-1252 beyond Latin-1', '1,O\x92Brien\n2,\x8aimon', ['O’Brien', 'Šimon']],
+  ['Windows-1252 that is valid GBK', '1,\xd3l\xf6f\n2,Concei\xe7\xe3o', ['Ólöf', 'Conceição']],
+  ['GBK with a padded name', '1,\xd6\xdc \xbd\xdc', ['周杰']],
+  ['GBK with Latin letters', 'Java\xd3\xebKafka\n1,\xc0\xee\xc4\xc8\n2,Tom', ['李娜', 'Tom']],
+  ['Big5', '\xbe\xc7\xb8\xb9,\xa9\x6d\xa6\x57\n1,\xb3\xaf\xc0\x52', ['陳靜']],
+  ['Shift JIS', 'ID,\x8e\x81\x96\xbc\n1,\x8e\x52\x93\x63', ['山田']],
+])('reads the names in %s', async (_, bytes, names) => {
+  expect((await read(Buffer.from(bytes, 'latin1'))).people.map(({ name }) => name)).toEqual(names);
+});
+
+test('tells from a status column who does not take the course', async () => {
+  const rows = [
+    '1,Ann,Enrolled',
+    '2,Ben,Withdrawn',
+    '3,Cy,Waitlisted',
+    '4,Di,Auditor',
+    '5,Ed,退课',
+  ];
+  const again = ['6,Flo,Dropped', '6,Flo,Enrolled', '1,Ann,Dropped'];
+  const { people, statuses } = await read(['ID,Name,Status', ...rows, ...again].join('\n'));
+  expect(
+    people.map((each) => [each.name, statuses.get(each), isAbsent(statuses.get(each))]),
+  ).toEqual([
+    ['Ann', 'Enrolled', false],
+    ['Ben', 'Withdrawn', true],
+    ['Cy', 'Waitlisted', true],
+    ['Di', 'Auditor', false],
+    ['Ed', '退课', true],
+    ['Flo', 'Enrolled', false],
+  ]);
 });
 
 test.each([
@@ -88,7 +146,8 @@ test.each([
   ['Which columns', 'Student ID,Class\n1,A'],
   ['no people', '学号,姓名\n'],
   ['1,000 people', 'Ann\n'.repeat(1_001)],
-  ['cannot be read', Buffer.from('1,Müller', 'latin1')],
+  // Michał Wałęsa in Windows-1250.
+  ['cannot be read', Buffer.from('1,Micha\xb3 Wa\xb3\xeasa', 'latin1')],
   ['web page', table.slice(0, -30)],
   ['web page', '<html><frameset><frame src="list.files/sheet001.htm"></frameset></html>'],
   [
@@ -113,9 +172,10 @@ test('asks which sheet and which columns, and takes the answers', () => {
   ).toEqual(people);
 });
 
-test('a row that repeats a person exactly is skipped and shown', async () => {
-  const { people, skipped } = await read('1,Ann\n2,Ben\n1,Ann');
-  expect([people.map(({ name }) => name), skipped]).toEqual([['Ann', 'Ben'], ['1 Ann']]);
+test('a row that repeats a person exactly is named as a duplicate', async () => {
+  const { people, skipped, duplicates } = await read('1,Ann\n2,Ben\n1,Ann');
+  expect([people.map(({ name }) => name), skipped]).toEqual([['Ann', 'Ben'], []]);
+  expect(duplicates).toEqual([{ row: 3, person: { id: '1', name: 'Ann' } }]);
 });
 
 test.each([

@@ -12,8 +12,12 @@ export interface RosterChoice {
 
 export interface Roster {
   readonly people: readonly Person[];
-  /** Rows such as a title, a total or a repeated person, which the user should see. */
+  /** The roster's word on a person's enrolment, such as `Withdrawn`. Empty without such a column. */
+  readonly statuses: ReadonlyMap<Person, string>;
+  /** Rows such as a title or a total, which the user should see. */
   readonly skipped: readonly string[];
+  /** The rows that list an earlier person again. They count from 1. */
+  readonly duplicates: readonly { readonly row: number; readonly person: Person }[];
   /** The rows that the user has to correct or skip. */
   readonly doubts: readonly Doubt[];
 }
@@ -34,44 +38,75 @@ const labelWord =
 const testUser =
   /^(student, test|test student|测试学生|学生, ?测试|testteilnehmer.*)$|_previewuser\b|^zz(demo|student)\b/i;
 
+const absentStatus =
+  /withdr[ae]w|\bdrop|wait(ing)?.?list|cancel|inactive|suspended|\b(not |un)(enrolled|registered|available)|^no$|退[课选学課選]|休学|休學|候补|候補|取消|停课|未选|abgemeldet|storniert|warteliste|désinscrit|liste d.attente|\bbaja\b|lista de espera/i;
+
+/** Whether a status says that the person does not take the course. */
+export function isAbsent(status: string | undefined): boolean {
+  return absentStatus.test(status ?? '');
+}
+
 /** Returns the people in a roster. Throws RosterError only if the file as a whole cannot be read. */
 export function readRoster(sheets: readonly Sheet[], choice: RosterChoice = {}): Roster {
   const rows = rowsOf(sheets, choice);
   const people: Person[] = [];
   const doubts: Doubt[] = [];
+  const duplicates: Roster['duplicates'][number][] = [];
+  const statuses = new Map<Person, string>();
   const read = new Set<Row>();
   const found = (choice.layout ? [choice.layout] : layoutsOf(rows)).flatMap((layout) =>
     peopleIn(rows, layout),
   );
-  for (const { person, at, isApart } of found) {
-    if (people.some(({ id, name }) => id !== '' && id === person.id && name === person.name))
+  for (const { person, at, status, isApart } of found) {
+    read.add(rows[at] ?? []);
+    const first = people.find(({ id, name }) => id && id === person.id && name === person.name);
+    noteStatus(statuses, first ?? person, status);
+    if (first !== undefined) {
+      duplicates.push({ row: at + 1, person });
       continue;
+    }
     const problem = problemOf(person, people) ?? (isApart && 'noNumber');
     const value = person.id || person.name;
     if (problem) doubts.push({ person, error: new RosterError(problem, { row: at + 1, value }) });
     else people.push(person);
-    read.add(rows[at] ?? []);
     if (peopleMax < people.length + doubts.length) throw new RosterError('tooMany');
   }
   if (people.length + doubts.length === 0) throw new RosterError('noPeople');
   const skipped = rows
     .filter((row) => !read.has(row) && row.some(Boolean) && !isHeader(row))
     .map((row) => row.filter(Boolean).join(' '));
-  return { people, skipped, doubts };
+  return { people, statuses, skipped, duplicates, doubts };
+}
+
+/** Somebody who has dropped the course and enrolled again has two rows. The enrolment counts. */
+function noteStatus(statuses: Map<Person, string>, person: Person, status: string): void {
+  if (status !== '' && !(statuses.has(person) && isAbsent(status))) statuses.set(person, status);
 }
 
 /** `isApart`: a name without a number, below the end of a list with numbers. It is likely a signature. */
 function peopleIn(
   rows: readonly Row[],
   layout: Layout,
-): readonly { person: Person; at: number; isApart: boolean }[] {
+): readonly { person: Person; at: number; status: string; isApart: boolean }[] {
+  const statusColumns = columnsNamed(rows.find(isHeader) ?? [], headers.status);
+  // Of lists side by side, each has its own.
+  const statusColumn =
+    statusColumns.find((column) => Math.max(...layout.names) < column) ?? statusColumns[0] ?? -1;
+  const testStudent = canvasTestStudent(rows);
   const found = rows.flatMap((row, at) => {
-    const person = at < layout.firstRow ? undefined : personIn(row, layout);
-    return person ? { person, at } : [];
+    const person = at < layout.firstRow || row === testStudent ? undefined : personIn(row, layout);
+    return person ? { person, at, status: row[statusColumn] ?? '' } : [];
   });
   const last = found.findLast(({ person }) => person.id !== '')?.at ?? rows.length;
   const gap = rows.findIndex((row, at) => last < at && !row.some(Boolean));
   return found.map((each) => ({ ...each, isApart: 0 <= gap && gap < each.at }));
+}
+
+/** Canvas translates the name of its test student, but always lists it last, with a SHA-1 hash as its login. */
+function canvasTestStudent(rows: readonly Row[]): Row | undefined {
+  const login = rows.find(isHeader)?.indexOf('SIS Login ID') ?? -1;
+  const [first] = rows.filter((row) => /^[0-9a-f]{40}$/.test(row[login] ?? ''));
+  return first === rows.findLast((row) => row.some(Boolean)) ? first : undefined;
 }
 
 /** Returns the rows of the chosen sheet, or of the only one that has any. Throws RosterError. */

@@ -1,8 +1,8 @@
 import { unzipSync } from 'fflate';
 import { parseCsv } from 'hucre/csv';
 import { type CellValue, readXlsx, type Workbook } from 'hucre/xlsx';
-import { decodeTextFile } from '../../base/text-file.ts';
 import { visibleText } from '../people/display-name.ts';
+import { decodeRoster } from './decode-roster.ts';
 import { isHeader, isStudentNumber, type Row } from './headers.ts';
 import { RosterError } from './roster-error.ts';
 import { isSpreadsheetXml, sheetsOfXml } from './spreadsheet-xml.ts';
@@ -28,7 +28,7 @@ export async function sheetsOfFile(bytes: Uint8Array): Promise<readonly Sheet[]>
   const startsWith = (...magic: number[]) => magic.every((byte, at) => bytes[at] === byte);
   try {
     if (startsWith(0xd0, 0xcf, 0x11, 0xe0)) return sheetsOfWorkbook(await readXlsWithZeros(bytes));
-    if (!startsWith(0x50, 0x4b, 3, 4)) return sheetsOfText(decode(bytes));
+    if (!startsWith(0x50, 0x4b, 3, 4)) return sheetsOfText(decodeRoster(bytes));
     checkUnpackedSize(bytes);
     return sheetsOfWorkbook(await readXlsx(bytes, { readStyles: true }));
   } catch (cause) {
@@ -66,17 +66,6 @@ function shownText(value: CellValue, format = ''): string {
   if (typeof value !== 'number') return visibleText(String(value ?? ''));
   if (1e15 <= value) return value.toExponential();
   return String(value).padStart(/^0+$/.test(format) ? format.length : 0, '0');
-}
-
-function decode(bytes: Uint8Array): string {
-  try {
-    return decodeTextFile(bytes);
-  } catch (cause) {
-    const text = new TextDecoder('gb18030', { fatal: true }).decode(bytes);
-    // Windows-1252 can be valid GBK too. Müller then has a lone Chinese character beside Latin letters.
-    if (!/\p{sc=Han}\s?\p{sc=Han}/u.test(text) || /[a-z]\p{sc=Han}[a-z]/iu.test(text)) throw cause;
-    return text;
-  }
 }
 
 /** Splits pasted text or CSV with the separator of its header, or else of most rows. Throws RosterError. */

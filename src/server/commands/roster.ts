@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
-import { readRoster } from '../../classroom/roster/read-roster.ts';
+import { isAbsent, type Roster, readRoster } from '../../classroom/roster/read-roster.ts';
 import { RosterError } from '../../classroom/roster/roster-error.ts';
 import { checkRosterSize, sheetsOfFile } from '../../classroom/roster/sheets.ts';
 import { StartError } from '../server-settings.ts';
@@ -28,14 +28,13 @@ export const roster: Command = {
     };
     try {
       checkRosterSize(statSync(path).size);
-      const { people, skipped, doubts } = readRoster(await sheetsOfFile(readFileSync(path)), {
+      const read = readRoster(await sheetsOfFile(readFileSync(path)), {
         sheet: args.has('sheet') ? index('sheet') : undefined,
         layout: args.has('name-column') ? layout : undefined,
       });
-      if (people.length === 0) throw doubts[0]?.error;
-      for (const { error } of doubts) process.stderr.write(`Left out. ${error.message}\n`);
-      for (const row of skipped) process.stderr.write(`Not read as a person: ${row}\n`);
-      print(JSON.stringify(people, null, 2));
+      if (read.people.length === 0) throw read.doubts[0]?.error;
+      for (const note of notesOn(read)) process.stderr.write(`${note}\n`);
+      print(JSON.stringify(read.people, null, 2));
       return 0;
     } catch (cause) {
       if (!(cause instanceof RosterError)) throw cause;
@@ -44,3 +43,16 @@ export const roster: Command = {
     }
   },
 };
+
+function notesOn({ people, statuses, skipped, duplicates, doubts }: Roster): readonly string[] {
+  return [
+    ...doubts.map(({ error }) => `Left out. ${error.message}`),
+    ...duplicates.map(
+      ({ row, person }) => `Left out. Row ${row} is a duplicate of ${person.name}.`,
+    ),
+    ...skipped.map((row) => `Not read as a person: ${row}`),
+    ...people
+      .filter((each) => isAbsent(statuses.get(each)))
+      .map((each) => `Listed, but ${each.name} has the status ${statuses.get(each)}.`),
+  ];
+}

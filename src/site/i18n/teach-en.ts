@@ -1,4 +1,4 @@
-import { rosterProblems } from '../../classroom/roster/roster-error.ts';
+import { rosterEn } from './roster-texts.ts';
 
 /** Texts of the instructor's page and of the projector. */
 export const teachEn = {
@@ -170,17 +170,6 @@ export const teachEn = {
   restore: 'Restore',
   erase: 'Erase',
   eraseSure: 'Erase {name} with all results, files and topics? You cannot undo this.',
-  importRoster: 'Import a roster',
-  rosterFile: 'Excel or CSV file, up to 2 MB',
-  rosterPaste: 'Or paste the list',
-  sheet: 'Sheet',
-  chooseColumns: 'Choose the columns',
-  firstRow: 'First person',
-  skipped: 'Not read as people: {rows}',
-  known: 'In the class',
-  knownAs: 'Stays {name}',
-  addPeople: 'Import ({count})',
-  importLocks: 'Each person gets a personal code. The class is then locked for everybody else.',
   total: 'Total',
   verified: 'verified',
   reported: 'reported',
@@ -200,7 +189,7 @@ export const teachEn = {
   keptDays: 'CLASSROOM_DAYS erases learners who were inactive for {days} days.',
   expires:
     'CLASSROOM_DAYS is set. From {date}, inactive learners are erased with their results. Download the gradebook before.',
-  ...rosterProblems,
+  ...rosterEn,
   classesTab: 'All classes',
   classesUse:
     'Only the server’s owner sees this list. Give other instructors the link of their class, under Edit.',
@@ -384,10 +373,6 @@ export const teachEn = {
   forCanvas: 'CSV for Canvas',
   forMoodle: 'CSV for Moodle',
   moodleLeftOut: 'Moodle needs student numbers. Learners left out: {count}.',
-  nameColumn: 'Name, or given name',
-  familyColumn: 'Family name, if it has its own column',
-  takeRow: 'Import this row',
-  missingFromRoster: 'In the class, but not on this roster: {count}. They stay.',
 } as const;
 
 export type TeachTexts = Readonly<Record<keyof typeof teachEn, string>>;

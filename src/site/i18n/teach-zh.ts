@@ -1,3 +1,4 @@
+import { rosterZh } from './roster-texts.ts';
 import type { TeachTexts } from './teach-en.ts';
 
 export const teachZh: TeachTexts = {
@@ -164,17 +165,6 @@ export const teachZh: TeachTexts = {
   restore: '恢复',
   erase: '彻底删除',
   eraseSure: '要彻底删除 {name} 及其成绩、文件和主题吗？此操作无法撤销。',
-  importRoster: '导入名单',
-  rosterFile: 'Excel 或 CSV 文件，不超过 2 MB',
-  rosterPaste: '或直接粘贴名单',
-  sheet: '工作表',
-  chooseColumns: '手动选择列',
-  firstRow: '从哪一行开始',
-  skipped: '已跳过：{rows}',
-  known: '已在名单中',
-  knownAs: '保留原名 {name}',
-  addPeople: '导入 {count} 人',
-  importLocks: '每人会得到一个个人码。导入后课堂自动锁定，其他人无法加入。',
   total: '总分',
   verified: '已核实',
   reported: '自报',
@@ -191,19 +181,7 @@ export const teachZh: TeachTexts = {
   keptForever: '学员和成绩会一直保留，直到你手动删除。',
   keptDays: '已设置 CLASSROOM_DAYS：连续 {days} 天没有活动的学员会被删除。',
   expires: '已设置 CLASSROOM_DAYS：从 {date}起，没有活动的学员及其成绩会被删除。请提前导出成绩册。',
-  tooLarge: '名单文件不能超过 2 MB，解压后不能超过 20 MB。',
-  tooMany: '名单最多 1000 人。',
-  unreadable: '无法读取这个文件。请另存为不带密码的 .xlsx，或 UTF-8 编码的 CSV。',
-  webPage:
-    '这个文件实际上是网页或 XML（即使后缀是 .xls），读不出其中的表格。请用 Excel 打开后另存为 .xlsx。',
-  noPeople: '名单里没有读到任何人。',
-  whichSheet: '名单在哪个工作表里？现有：{value}。',
-  whichColumns: '姓名和学号分别在哪一列？',
-  noName: '第 {row} 行有学号 {value}，但没有姓名。',
-  noNumber: '第 {row} 行的 {value} 没有学号。',
-  sameNumber: '第 {row} 行的学号 {value} 重复了。',
-  roundedNumber: '第 {row} 行的学号被表格软件改成了 {value}。请把这一列设为文本格式后重新录入。',
-  tooLong: '第 {row} 行过长。姓名最多 100 个字符，学号最多 40 个。',
+  ...rosterZh,
   classesTab: '所有班级',
   classesUse: '只有服务器管理员能看到这个列表。其他老师请使用各班的链接，见“编辑”。',
   unnamedClass: '班级 {number}',
@@ -377,8 +355,4 @@ export const teachZh: TeachTexts = {
   forCanvas: 'Canvas 用的 CSV',
   forMoodle: 'Moodle 用的 CSV',
   moodleLeftOut: 'Moodle 需要学号，有 {count} 位学员因此没有导出。',
-  nameColumn: '姓名（或名）',
-  familyColumn: '姓（如果单独成列）',
-  takeRow: '导入这一行',
-  missingFromRoster: '在班级里但不在这份名单上：{count} 人。他们会保留。',
 };

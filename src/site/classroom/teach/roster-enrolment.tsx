@@ -2,18 +2,31 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { InstructorMessage, Person } from '../../../classroom/messages/client-messages.ts';
 import { nameKey } from '../../../classroom/people/display-name.ts';
-import { type Doubt, problemOf, type Roster } from '../../../classroom/roster/read-roster.ts';
+import { matchRoster } from '../../../classroom/people/match-roster.ts';
+import {
+  type Doubt,
+  isAbsent,
+  problemOf,
+  type Roster,
+} from '../../../classroom/roster/read-roster.ts';
 import { fill } from '../../../ui/translate.ts';
 import { RequestForm } from './requests.tsx';
-import type { ViewProps } from './teaching.ts';
+import { teaching, type ViewProps } from './teaching.ts';
 import { texts } from './texts.ts';
 
 /** Keeps a message below the server's limit of 64 KiB. */
 const peoplePerRequest = 100;
 
+interface EnrolmentProps extends ViewProps {
+  readonly roster: Roster;
+  onImported(count: number): void;
+}
+
 /** The people of a roster, before they are added. Each can be left out, and a doubtful row can be corrected. */
-export function Enrolment({ view, roster }: ViewProps & { readonly roster: Roster }): VNode {
-  const [unticked, setUnticked] = useState<ReadonlySet<Person>>(new Set());
+export function Enrolment({ view, roster, onImported }: EnrolmentProps): VNode {
+  const [unticked, setUnticked] = useState<ReadonlySet<Person>>(
+    () => new Set(roster.people.filter((each) => isAbsent(roster.statuses.get(each)))),
+  );
   const [corrections, setCorrections] = useState<Readonly<Record<number, Person | undefined>>>({});
   const people = roster.people.filter((each) => !unticked.has(each));
   const isTaken = roster.doubts.map((_, at) => {
@@ -25,80 +38,125 @@ export function Enrolment({ view, roster }: ViewProps & { readonly roster: Roste
     if (!next.delete(person)) next.add(person);
     setUnticked(next);
   };
+  const send = async () => {
+    const failure = await teaching.requestAll(requestsFor(people));
+    if (failure === '') onImported(people.length);
+    return failure;
+  };
   return (
     <RequestForm
       label={fill(texts.addPeople, { count: people.length })}
-      read={() => (people.length === 0 ? texts.noPeople : requestsFor(people))}
+      actions={<small>{texts.importLocks}</small>}
+      read={() => (people.length === 0 ? texts.noPeople : send)}
     >
       {roster.doubts.map((doubt, at) => (
         <DoubtfulRow
           key={at}
           doubt={doubt}
+          status={roster.statuses.get(doubt.person)}
           isTaken={isTaken[at] === true}
           onChange={(person) => setCorrections({ ...corrections, [at]: person })}
         />
       ))}
-      <div class="teach-scroll">
-        <table>
-          <thead>
-            <tr>
-              {[texts.number, texts.name, texts.state].map((title) => (
-                <th key={title} scope="col">
-                  {title}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {roster.people.map((person, at) => (
-              <tr key={at}>
-                <td>
-                  <label class="class-check">
-                    <input
-                      type="checkbox"
-                      aria-label={person.name}
-                      checked={!unticked.has(person)}
-                      onChange={() => toggle(person)}
-                    />
-                    {person.id}
-                  </label>
-                </td>
-                <td>{person.name}</td>
-                <td>{noteOn(person, { view })}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {0 < roster.skipped.length && (
-        <small>{fill(texts.skipped, { rows: roster.skipped.join(' / ') })}</small>
-      )}
+      <LeftOut roster={roster} unticked={unticked} />
       <Missing
         view={view}
-        listed={[...roster.people, ...people, ...roster.doubts.map(({ person }) => person)]}
+        listed={[
+          ...roster.people,
+          ...roster.doubts.map(({ person }, at) => corrections[at] ?? person),
+        ]}
       />
-      <small>{texts.importLocks}</small>
+      <People view={view} roster={roster} unticked={unticked} onToggle={toggle} />
     </RequestForm>
   );
 }
 
-function noteOn({ id, name }: Person, { view }: ViewProps): string {
-  if (id === '') return '';
-  if (view.room.removed.some(({ number }) => number === id)) return texts.removed;
-  const known = view.learners.find(({ number }) => number === id);
-  if (known === undefined) return '';
-  return known.name === name ? texts.known : fill(texts.knownAs, { name: known.name });
+interface PreviewProps {
+  readonly roster: Roster;
+  readonly unticked: ReadonlySet<Person>;
+}
+
+function LeftOut({ roster: { statuses, duplicates, skipped }, unticked }: PreviewProps): VNode {
+  const absent = [...unticked].filter((each) => isAbsent(statuses.get(each)));
+  const names = absent.map((each) => `${each.name} (${statuses.get(each)})`).join(', ');
+  const rows = duplicates.map(({ row, person }) => fill(texts.duplicateRow, { row, ...person }));
+  return (
+    <div class="teach-left-out">
+      {0 < absent.length && <p data-trouble="true">{fill(texts.absentPeople, { names })}</p>}
+      {0 < rows.length && <p>{fill(texts.duplicates, { rows: rows.join(', ') })}</p>}
+      {0 < skipped.length && <small>{fill(texts.skipped, { rows: skipped.join(' / ') })}</small>}
+    </div>
+  );
+}
+
+function People({
+  view,
+  roster: { people, statuses },
+  unticked,
+  onToggle,
+}: ViewProps & PreviewProps & { onToggle(person: Person): void }): VNode {
+  const removed = view.room.removed.map((each) => ({ ...each, isEnrolled: true, isRemoved: true }));
+  const known = matchRoster(people, [...view.learners, ...removed]);
+  const notes = people.map(({ name }, at) => {
+    const learner = known[at];
+    if (learner === undefined) return texts.newPerson;
+    if ('isRemoved' in learner) return texts.removed;
+    return learner.name === name ? texts.known : fill(texts.knownAs, { name: learner.name });
+  });
+  const hasStatus = 0 < statuses.size;
+  return (
+    <div class="teach-scroll">
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{texts.number}</th>
+            <th scope="col">{texts.name}</th>
+            {hasStatus && <th scope="col">{texts.rosterStatus}</th>}
+            <th scope="col">{texts.inThisClass}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {people.map((person, at) => (
+            <tr key={at}>
+              <td>
+                <label class="class-check">
+                  <input
+                    type="checkbox"
+                    aria-label={person.name}
+                    checked={!unticked.has(person)}
+                    onChange={() => onToggle(person)}
+                  />
+                  {person.id}
+                </label>
+              </td>
+              <td>{person.name}</td>
+              {hasStatus && (
+                <td data-trouble={isAbsent(statuses.get(person))}>{statuses.get(person)}</td>
+              )}
+              <td>{unticked.has(person) && !known[at] ? texts.leftOut : notes[at]}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
 }
 
 interface DoubtProps {
   readonly doubt: Doubt;
+  readonly status: string | undefined;
   readonly isTaken: boolean;
   /** Undefined skips the row. */
   onChange(person: Person | undefined): void;
 }
 
 /** The row is skipped until the instructor corrects or ticks it. */
-function DoubtfulRow({ doubt: { person: first, error }, isTaken, onChange }: DoubtProps): VNode {
+function DoubtfulRow({
+  doubt: { person: first, error },
+  status,
+  isTaken,
+  onChange,
+}: DoubtProps): VNode {
   const [person, setPerson] = useState(first);
   const change = (part: Partial<Person>) => {
     const next = { ...person, ...part };
@@ -128,7 +186,7 @@ function DoubtfulRow({ doubt: { person: first, error }, isTaken, onChange }: Dou
           checked={isTaken}
           onChange={() => (isTaken ? onChange(undefined) : change({}))}
         />
-        {texts.takeRow}
+        {texts.takeRow} {status && <small data-trouble={isAbsent(status)}>{status}</small>}
       </label>
     </fieldset>
   );
@@ -139,10 +197,8 @@ function Missing({
   view,
   listed,
 }: ViewProps & { readonly listed: readonly Person[] }): VNode | null {
-  const keys = new Set(listed.map(({ id, name }) => id || nameKey(name)));
-  const missing = view.learners.filter(
-    ({ isEnrolled, number, name }) => isEnrolled && !keys.has(number) && !keys.has(nameKey(name)),
-  );
+  const found = new Set(matchRoster(listed, view.learners));
+  const missing = view.learners.filter((each) => each.isEnrolled && !found.has(each));
   if (missing.length === 0) return null;
   return (
     <details open={missing.length <= 10}>

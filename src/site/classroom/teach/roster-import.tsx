@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { Row } from '../../../classroom/roster/headers.ts';
 import type { Layout } from '../../../classroom/roster/layout.ts';
 import { type RosterChoice, readRoster } from '../../../classroom/roster/read-roster.ts';
@@ -19,7 +19,16 @@ function problemOf(error: unknown): string {
 /** Reads a file or pasted cells, and shows the people before it adds them. */
 export function RosterImport({ view }: ViewProps): VNode {
   const [input, setInput] = useState<{ key: string; sheets: readonly Sheet[] } | string>('');
+  const [news, setNews] = useState('');
+  const sources = useRef<HTMLFormElement>(null);
+  const finish = (count: number) => {
+    sources.current?.reset();
+    sources.current?.querySelector('input')?.focus();
+    setInput('');
+    setNews(fill(texts.rosterImported, { count }));
+  };
   const read = async (source: File | string = '') => {
+    setNews('');
     if (source === '') return setInput('');
     try {
       const { checkRosterSize, sheetsOfFile, sheetsOfText } = await import(
@@ -39,32 +48,40 @@ export function RosterImport({ view }: ViewProps): VNode {
   return (
     <>
       <h2>{texts.importRoster}</h2>
-      {/* The click forgets the last file, so that it can be chosen again after a correction. */}
-      <label>
-        {texts.rosterFile}
-        <input
-          type="file"
-          accept=".xlsx,.xls,.csv,.tsv,.txt,.htm,.html"
-          onClick={(event) => (event.currentTarget.value = '')}
-          onChange={(event) => void read(event.currentTarget.files?.[0])}
-        />
-      </label>
-      <label>
-        {texts.rosterPaste}
-        <textarea rows={2} onInput={(event) => void read(event.currentTarget.value)} />
-      </label>
+      <form ref={sources} class="teach-sources">
+        {/* The click forgets the last file, so that it can be chosen again after a correction. */}
+        <label>
+          {texts.rosterFile}
+          <input
+            type="file"
+            accept=".xlsx,.xls,.csv,.tsv,.txt,.htm,.html"
+            onClick={(event) => (event.currentTarget.value = '')}
+            onChange={(event) => void read(event.currentTarget.files?.[0])}
+          />
+        </label>
+        <label>
+          {texts.rosterPaste}
+          <textarea rows={2} onInput={(event) => void read(event.currentTarget.value)} />
+        </label>
+      </form>
+      {news && <p role="status">{news}</p>}
       {typeof input === 'string' ? (
         <p role="alert" data-trouble="true">
           {input}
         </p>
       ) : (
-        <Preview key={input.key} view={view} sheets={input.sheets} />
+        <Preview key={input.key} view={view} sheets={input.sheets} onImported={finish} />
       )}
     </>
   );
 }
 
-function Preview({ view, sheets }: ViewProps & { readonly sheets: readonly Sheet[] }): VNode {
+interface PreviewProps extends ViewProps {
+  readonly sheets: readonly Sheet[];
+  onImported(count: number): void;
+}
+
+function Preview({ view, sheets, onImported }: PreviewProps): VNode {
   const [choice, choose] = useState<RosterChoice>({});
   const roster = useMemo(() => {
     try {
@@ -99,7 +116,12 @@ function Preview({ view, sheets }: ViewProps & { readonly sheets: readonly Sheet
         />
       </details>
       {typeof roster !== 'string' && (
-        <Enrolment key={JSON.stringify(choice)} view={view} roster={roster} />
+        <Enrolment
+          key={JSON.stringify(choice)}
+          view={view}
+          roster={roster}
+          onImported={onImported}
+        />
       )}
     </>
   );

@@ -48,7 +48,7 @@ export function RosterTab({ view }: ViewProps): VNode {
       {learner ? (
         <PersonPanel key={learner.id} view={view} learner={learner} />
       ) : (
-        <aside class="teach-side" aria-label={texts.importRoster}>
+        <aside class="teach-side teach-import" aria-label={texts.importRoster}>
           <RosterImport view={view} />
         </aside>
       )}
