@@ -80,6 +80,18 @@ export function timeText(atMs: number): string {
   return new Date(atMs).toLocaleString(lang, { dateStyle: 'medium', timeStyle: 'short' });
 }
 
+/** Leaves out the current year. */
+export function shortTimeText(atMs: number): string {
+  const time = new Date(atMs);
+  if (time.getFullYear() !== new Date().getFullYear()) return timeText(atMs);
+  return time.toLocaleString(lang, {
+    month: 'short',
+    day: 'numeric',
+    hour: 'numeric',
+    minute: '2-digit',
+  });
+}
+
 /** Returns a local time as `2027-03-01 14:05`. */
 export function sortableTime(atMs: number): string {
   const local = new Date(atMs - new Date(atMs).getTimezoneOffset() * 60_000);

@@ -91,9 +91,9 @@ async function setUp(owner: Page): Promise<readonly unknown[]> {
 
   await press(owner, 'Assignments', 'New assignment');
   await owner.getByLabel('Title').fill('作业一');
-  await owner
-    .getByLabel('Due')
-    .fill(new Date(Date.now() + 30.5 * 864e5).toLocaleString('sv').slice(0, 16).replace(' ', 'T'));
+  const due = new Date(Date.now() + 30.5 * 864e5).toLocaleString('sv');
+  await owner.getByLabel('Due').fill(due.slice(0, 10));
+  await owner.locator('[name="due-time"]').fill(due.slice(11, 16));
   await owner.getByLabel('Kafka Streams, Flink and Spark').check();
   await press(owner, 'Save');
   await owner.getByText('0 of 2 handed in').waitFor();

@@ -343,6 +343,10 @@ export const teachEn = {
   identical: 'same as {count} more',
   identicalTo:
     'Other hand-ins with identical programs: {count} ({names}). A short task often has one natural solution.',
+  timeOfDay: 'Time',
+  penaltyTerm: '{percent} % off for each day late',
+  closes: 'closes {time}',
+  extendedTo: 'extended to {time}',
   moreRules: 'Lateness, Show me, hidden marks',
   penaltyPercent: '% off a day',
   closingTime: 'Closes (optional)',

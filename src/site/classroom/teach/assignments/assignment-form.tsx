@@ -22,12 +22,12 @@ interface FormProps {
 const allSteps = assignable.flatMap(({ id, steps }) => steps.map((step) => `${id}#${step.id}`));
 
 function readFields(field: Fields): Omit<Assignment, 'id' | 'steps'> {
-  const closesAtMs = timeIn(field('closes'));
+  const closesAtMs = timeIn(field, 'closes');
   const latePercent = Number(field('penalty'));
   return {
     title: field('title'),
     points: Number(field('points')),
-    dueAtMs: timeIn(field('due')),
+    dueAtMs: timeIn(field, 'due'),
     countsHelped: field('helped') === 'on',
     ...(closesAtMs !== null && { closesAtMs }),
     ...(0 < latePercent && { latePercent }),
@@ -96,11 +96,11 @@ function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
   const [typed, setTyped] = useState(points);
   return (
     <>
-      <label>
-        {texts.assignmentTitle}
-        <input name="title" required maxLength={80} defaultValue={title} />
-      </label>
-      <div class="teach-pair">
+      <div class="teach-pair is-reversed">
+        <label>
+          {texts.assignmentTitle}
+          <input name="title" required maxLength={80} defaultValue={title} />
+        </label>
         <label>
           {texts.points}
           <input
@@ -114,9 +114,9 @@ function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
             onInput={(event) => setTyped(Number(event.currentTarget.value) || points)}
           />
         </label>
-        <TimeField label={texts.dueDate} name="due" atMs={dueAtMs} />
       </div>
       {assignment && typed !== points && <MarksQuestion assignment={assignment} points={typed} />}
+      <TimeField label={texts.dueDate} name="due" atMs={dueAtMs} />
       <details open={Boolean(latePercent ?? closesAtMs ?? (isHidden || countsHelped))}>
         <summary>{texts.moreRules}</summary>
         <div class="class-stack">
@@ -132,8 +132,8 @@ function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
                 defaultValue={`${latePercent ?? ''}`}
               />
             </label>
-            <TimeField label={texts.closingTime} name="closes" atMs={closesAtMs} />
           </div>
+          <TimeField label={texts.closingTime} name="closes" atMs={closesAtMs} />
           <label class="class-check">
             <input type="checkbox" name="helped" defaultChecked={countsHelped} />
             {texts.countsHelped}

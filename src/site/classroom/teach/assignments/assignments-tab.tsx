@@ -7,7 +7,7 @@ import type { LearnerView } from '../../../../classroom/messages/server-messages
 import type { Assignment } from '../../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { siteAddress } from '../../../site-url.ts';
-import { Button, TextToCopy, timeText } from '../../shared-views.tsx';
+import { Button, shortTimeText, TextToCopy, timeText } from '../../shared-views.tsx';
 import { Action } from '../requests.tsx';
 import { Search, SidePanel, searched, selection } from '../selection.tsx';
 import { teaching, type ViewProps } from '../teaching.ts';
@@ -54,6 +54,7 @@ export function AssignmentsTab({ view }: ViewProps): VNode {
             />
           )}
         </div>
+        {assignment && <Terms assignment={assignment} />}
         {assignment ? (
           <Results view={view} assignment={assignment} />
         ) : (
@@ -79,14 +80,23 @@ function Choice({
       value={assignment.id}
       onChange={(event) => (chosen.value = event.currentTarget.value)}
     >
-      {assignments.map(({ id, title, dueAtMs }) => (
+      {assignments.map(({ id, title }) => (
         <option key={id} value={id}>
           {title}
-          {dueAtMs === null ? '' : ` · ${fill(texts.due, { time: timeText(dueAtMs) })}`}
         </option>
       ))}
     </select>
   );
+}
+
+function Terms({ assignment }: { readonly assignment: Assignment }): VNode | null {
+  const { dueAtMs, closesAtMs, latePercent: percent } = assignment;
+  const terms = [
+    dueAtMs !== null && fill(texts.due, { time: timeText(dueAtMs) }),
+    percent && fill(texts.penaltyTerm, { percent }),
+    closesAtMs && fill(texts.closes, { time: timeText(closesAtMs) }),
+  ].filter(Boolean);
+  return terms.length === 0 ? null : <small class="teach-terms">{terms.join(' · ')}</small>;
 }
 
 function show(id: string): void {
@@ -171,7 +181,7 @@ function Tools({ view, assignment }: AssignmentProps): VNode {
 }
 
 function Results({ view, assignment }: AssignmentProps): VNode {
-  const titles = [texts.learner, texts.points, texts.steps, texts.handedIn, texts.daysLate];
+  const titles = [texts.learner, texts.points, texts.steps, texts.handedIn];
   const digestOf = (learner: LearnerView) => gradeIn(learner, assignment)?.handIn?.digest;
   const alike = Map.groupBy(view.learners.filter(digestOf), digestOf);
   return (
@@ -247,12 +257,17 @@ function GradeCells({
         <small data-trouble={sources.includes('refuted')}>{sourcesText(grade, texts)}</small>{' '}
         {recheck && <mark>{recheck === 'waiting' ? texts.waitingMark : texts.uncheckedMark}</mark>}
       </td>
-      <td data-trouble={isOverdue(assignment, grade, nowMs)}>
-        {handInText(assignment, grade, { labels: texts, nowMs, timeOf: timeText })}
-        {1 < alike && <small> {fill(texts.identical, { count: alike - 1 })}</small>}
-      </td>
-      <td data-trouble="true">
-        {daysLate || ''} {extendedToMs && <small>{texts.extension}</small>}
+      <td>
+        <span data-trouble={isOverdue(assignment, grade, nowMs)}>
+          {handInText(assignment, grade, { labels: texts, nowMs, timeOf: shortTimeText })}
+        </span>
+        {0 < daysLate && (
+          <small data-trouble="true">{fill(texts.lateMark, { days: daysLate })}</small>
+        )}
+        {extendedToMs && (
+          <small>{fill(texts.extendedTo, { time: shortTimeText(extendedToMs) })}</small>
+        )}
+        {1 < alike && <small>{fill(texts.identical, { count: alike - 1 })}</small>}
       </td>
     </>
   );

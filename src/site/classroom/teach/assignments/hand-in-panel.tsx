@@ -79,7 +79,7 @@ export function HandInPanel(props: WorkProps): VNode {
 function Extension({ assignment, learner }: WorkProps): VNode {
   const { extendedToMs } = gradeIn(learner, assignment) ?? {};
   const read = (field: Fields) => {
-    const dueAtMs = timeIn(field('due'));
+    const dueAtMs = timeIn(field, 'due');
     if (dueAtMs !== null && dueAtMs <= (assignment.dueAtMs ?? assignment.closesAtMs ?? 0))
       return texts.extensionTooEarly;
     return { type: 'extend', learner: learner.id, assignment: assignment.id, dueAtMs } as const;

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
-import { sortableTime } from '../../shared-views.tsx';
+import { type Fields, sortableTime } from '../../shared-views.tsx';
+import { texts } from '../texts.ts';
 
 interface TimeProps {
   readonly label: string;
@@ -7,22 +8,27 @@ interface TimeProps {
   readonly atMs: number | null | undefined;
 }
 
-/** A deadline, in the browser's time zone. */
+const endOfDay = '23:59';
+
+/** A deadline, in the browser's time zone. It has two fields, because `datetime-local` refuses a day without a time. */
 export function TimeField({ label, name, atMs }: TimeProps): VNode {
+  const [day = '', time = endOfDay] = atMs ? sortableTime(atMs).split(' ') : [];
   return (
-    <label>
-      {label}
-      <input
-        name={name}
-        type="datetime-local"
-        max="2099-12-30T00:00"
-        defaultValue={atMs ? sortableTime(atMs).replace(' ', 'T') : ''}
-      />
-    </label>
+    <div class="teach-deadline">
+      <label>
+        {label}
+        <input name={name} type="date" max="2099-12-29" defaultValue={day} />
+      </label>
+      <label>
+        {texts.timeOfDay}
+        <input name={`${name}-time`} type="time" defaultValue={time} />
+      </label>
+    </div>
   );
 }
 
 /** Reads a `TimeField`. The whole minute counts as in time. */
-export function timeIn(value: string): number | null {
-  return value === '' ? null : new Date(value).getTime() + 59_999;
+export function timeIn(field: Fields, name: string): number | null {
+  if (field(name) === '') return null;
+  return new Date(`${field(name)}T${field(`${name}-time`) || endOfDay}`).getTime() + 59_999;
 }
