@@ -1,11 +1,12 @@
-import { stepChecked, solutionShown, progressChanged } from '../islands/page-signals.ts';
 import { effect, signal } from '@preact/signals';
 import { solvedPlace } from '../drills/solved-place.ts';
 import { lang } from '../i18n/page-language.ts';
 import { watchCurrentStep } from '../islands/current-step.ts';
+import { progressChanged, solutionShown, stepChecked } from '../islands/page-signals.ts';
 import { siteUrl } from '../site-url.ts';
 import { readProgress } from '../work/progress-store.ts';
 import { readClassToken } from './class-token.ts';
+import { markAssignedSteps } from './learner/assigned-steps.tsx';
 import { showClassControl } from './learner/class-control.tsx';
 import { fileSync } from './learner/file-sync.ts';
 import { followInstructor, lessonOfPage } from './learner/following.ts';
@@ -17,7 +18,10 @@ const { connection, outbox, token } = membership;
 showClassControl();
 followInstructor();
 fileSync.start();
-if (lessonOfPage !== undefined) reportWork(lessonOfPage);
+if (lessonOfPage !== undefined) {
+  reportWork(lessonOfPage);
+  markAssignedSteps(lessonOfPage);
+}
 progressChanged.listen((lesson) => {
   if (lesson === solvedPlace.id) void reportDrills();
 });

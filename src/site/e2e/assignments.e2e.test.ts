@@ -34,9 +34,9 @@ async function assignLate(pages: ClassPages): Promise<Page> {
   const owner = await pages.teach();
   await click(owner, 'Assignments', 'New assignment');
   await owner.getByLabel('Title').fill('作业一');
-  await owner.getByLabel('Due').fill('2020-01-02T03:04');
+  await owner.getByLabel('Due').fill('2020-01-02');
   await owner.locator('.teach-steps input').first().check();
-  expect(await questionAfter(owner, 'Save')).toContain('has passed, so all work counts as late');
+  expect(await questionAfter(owner, 'Save')).toMatch(/Jan 2, 2020, 11:59\sPM has passed/);
   await owner.getByText('0 of 0 handed in').waitFor();
   return owner;
 }
@@ -50,9 +50,10 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await expectInView(row.getByText('no (overdue)'));
   await click(ada, 'Assignments');
   await expectInView(ada.getByRole('heading', { name: '作业一 overdue' }));
-  expect(await questionAfter(ada, 'Hand in')).toContain('passed no step');
+  expect(await questionAfter(ada, 'Hand in')).toMatch(/not passed earn no points.*counts as late/s);
   await ada.getByText('The class has your hand-in').waitFor();
   expect(await ada.getByText('overdue').count()).toBe(0);
+  await expectInView(ada.getByRole('heading', { name: '作业一 steps not passed' }));
 
   const token = String(await ada.evaluate('localStorage["classroom-token"]'));
   const lab = await pages.served.enter({ type: 'resume', token });
@@ -69,6 +70,8 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await owner.getByText('Re-check found nothing to judge').waitFor();
   await row.click();
   await owner.getByLabel('Your points').fill('85');
+  const table = owner.locator('.teach-scroll:has(.teach-results)');
+  expect(await table.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
   expect(await questionAfter(owner, 'Save')).toContain('85 is more than');
   await ada.getByText('85 of 10 points').waitFor();
   expect(await ada.getByRole('button', { name: 'Withdraw' }).count()).toBe(0);
@@ -76,6 +79,51 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await owner.getByRole('button', { name: /^85 \d+ d late$/ }).click();
   await owner.getByText('How the points add up').click();
   await owner.getByRole('row', { name: 'Instructor’s mark, which counts 85' }).waitFor();
+});
+
+test('a learner sees which steps are assigned, and keeps the place in the text when the panel opens', async () => {
+  const pages = await ClassPages.start(browser);
+  const owner = await pages.teach();
+  await click(owner, 'Assignments', 'New assignment');
+  await owner.getByLabel('Title').fill('HW1');
+  await owner.getByLabel('WordCount with the Kafka Streams DSL').check();
+  const ticks = owner.locator('.teach-steps input:checked');
+  await ticks.nth(1).waitFor();
+  for (const step of [8, 7, 5, 4, 3]) await ticks.nth(step).click();
+  await click(owner, 'Save');
+  const ada = await pages.join('Ada', '04-streams/02-wordcount-dsl');
+  const cells = ada.locator('.site-steps [data-assigned]');
+  await expect.poll(() => cells.allTextContents()).toEqual(['1', '2', '6']);
+  expect(await ada.locator('.site-crumbs svg').isVisible()).toBe(false);
+
+  await ada.evaluate('lab.start()');
+  await ada.locator('.with-lab .lab').waitFor();
+  const heading = ada.locator('h2:has([data-assigned])').last();
+  await heading.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+  await click(ada, 'Assignments');
+  await expect
+    .poll(() => ada.locator('.class-panel li .log-cell').allTextContents())
+    .toEqual(['1', '2', '6']);
+  await expectInView(heading);
+  await click(ada.locator('.class-panel'), 'Close');
+  await expectInView(heading);
+});
+
+test('the preview of a roster leaves out who has withdrawn, names duplicates, and ends with the import', async () => {
+  const pages = await ClassPages.start(browser);
+  const owner = await pages.teach();
+  const rows = ['1;Müller;Enrolled', '2;Smith;Withdrawn', '1;Müller;Enrolled', ';Patel;Auditor'];
+  const file = asFile('a.csv', Buffer.from(['ID;Name;Status', ...rows].join('\r\n'), 'latin1'));
+  await click(owner, 'Roster');
+  await owner.getByLabel('Excel or CSV').setInputFiles(file);
+  await expectInView(owner.getByRole('row', { name: 'Smith Withdrawn Left out' }));
+  await expectInView(owner.getByText('imported only once: Müller (row 4)'));
+  await click(owner, 'Import (2)');
+  await expectInView(owner.getByText('The roster is imported (people: 2)'));
+  expect(await owner.getByRole('button', { name: 'Import (' }).count()).toBe(0);
+  await expect.poll(() => owner.getByRole('rowheader').count()).toBe(2);
+  await owner.getByLabel('Excel or CSV').setInputFiles(file);
+  await expectInView(owner.getByRole('row', { name: 'Patel Auditor In the class' }));
 });
 
 test('an assignment is copied to another class once, and a restore asks about a class that is here', async () => {

@@ -117,14 +117,11 @@ export const classEn = {
   showMeEarnsNothing: 'A step that Show me solves earns no points.',
   recheckFailed: 'Your program has failed the instructor’s Re-check: {found}',
   handIn: 'Hand in',
-  handInAgainSure:
-    'Replace your hand-in with the files in this browser? After the due date, it counts as late.',
   handingIn: 'Handing in',
   handedIn: 'Handed in {time}',
   filesHandedIn: 'The class has your hand-in. Files in it: {names}',
   saveBeforeHandIn:
     'Nothing was handed in, because {names} has unsaved changes. Save it in its lesson, then try again.',
-  handInEmptySure: 'You have passed no step of this assignment. Hand it in anyway?',
   handInIsOld: 'You have passed steps since your hand-in. Hand in again, so that your files count.',
   deleteLeftFirst: 'The work of {name} would become yours. Delete it below, then join.',
   handInLeftOut: 'Left out, because they are too large or not text: {names}.',
@@ -170,8 +167,16 @@ export const classEn = {
   recheckWaiting: 'Your new hand-in is waiting for a Re-check. Until then, earlier failures stand.',
   recheckUnchecked:
     'The instructor’s lab could not check your program. That has cost you no points.',
-  handInLateSure:
-    'The due date has passed. Programs that are re-checked in this hand-in lose {percent} % of their points for each day late. Hand in anyway?',
+  assigned: 'Assigned',
+  stepsPassed: '{count} of {all} passed',
+  openSteps: 'steps not passed: {count}',
+  handInOpenSteps: 'Steps that you have not passed earn no points ({count} of {all}):',
+  handInIsLate: 'The due date has passed, so this submission counts as late.',
+  handInPenalty:
+    'The due date has passed. Every step that you passed after it loses {percent} % of its points for each day late. If your instructor tests the program of a step, that step counts as passed today, even if you passed it in time.',
+  handInReplaces: 'The files in this browser will replace your earlier submission.',
+  handedInNoFiles:
+    'The class has your submission. You have edited no files, so it has only your passed steps.',
   tabIsSilent: 'Another tab with your lab does not respond, so its last changes may be missing.',
   handInAnyway: 'Hand in anyway?',
   unreadable: 'This browser could not read your stored work. Reload the page and try again.',

@@ -5,15 +5,14 @@ import type { Grade } from '../../../classroom/grades/grade.ts';
 import { deadlinesOf } from '../../../classroom/grades/grade-words.ts';
 import type { Assignment } from '../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
-import { lang } from '../../i18n/page-language.ts';
-import { siteUrl } from '../../site-url.ts';
 import { listOf } from '../../work/file-list.ts';
 import { flush, flushTab } from '../../work/flush.ts';
 import { GradeAccount } from '../grade-account.tsx';
 import { Button, timeText } from '../shared-views.tsx';
 import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
-import { pathOfStep } from '../work/drill-work.ts';
-import { lessonTitle, loadTitles, stepTitle } from './course-titles.ts';
+import { AssignedSteps } from './assigned-steps.tsx';
+import { openStepsOf, questionBeforeHandIn } from './before-hand-in.ts';
+import { loadTitles, stepTitle } from './course-titles.ts';
 import { fileSync, namesOf } from './file-sync.ts';
 import { membership } from './membership.ts';
 import { texts } from './texts.ts';
@@ -39,9 +38,9 @@ async function handIn({ id, steps }: Assignment): Promise<string> {
   );
   if (outcome === 'closed') return texts.isClosed;
   if (outcome !== 'stored') return outcome === 'too-fast' ? texts.handInLater : texts.notHandedIn;
-  const names = namesOf(Object.values(files).flatMap((each) => Object.keys(listOf(each)))) || '–';
+  const names = namesOf(Object.values(files).flatMap((each) => Object.keys(listOf(each))));
   const rest = leftOut.length === 0 ? '' : fill(texts.handInLeftOut, { names: namesOf(leftOut) });
-  return `${fill(texts.filesHandedIn, { names })} ${rest}`;
+  return `${names ? fill(texts.filesHandedIn, { names }) : texts.handedInNoFiles} ${rest}`;
 }
 
 /** Resolves with the outcome in words. */
@@ -54,34 +53,6 @@ async function withdraw(assignment: string, id: string): Promise<string> {
   if (outcome === 'stored') return texts.withdrawn;
   if (outcome === 'closed') return texts.isClosed;
   return outcome === 'conflict' ? texts.withdrawRefused : texts.notWithdrawn;
-}
-
-/** Links to the first open step of each lesson. */
-function Lessons({
-  steps,
-  passed,
-}: {
-  readonly steps: readonly string[];
-  readonly passed: readonly string[];
-}): VNode {
-  return (
-    <ul>
-      {lessonsOf(steps).map((lesson) => {
-        const own = steps.filter((place) => place.startsWith(`${lesson}#`));
-        const open = own.filter((place) => !passed.includes(place));
-        return (
-          <li key={lesson}>
-            <a href={siteUrl(`${lang}/${pathOfStep(open[0] ?? lesson, membership.owner)}`)}>
-              {lessonTitle(lesson)}
-            </a>{' '}
-            <small>
-              {own.length - open.length}/{own.length}
-            </small>
-          </li>
-        );
-      })}
-    </ul>
-  );
 }
 
 function Feedback({
@@ -132,27 +103,18 @@ function Terms({
   );
 }
 
-/** Returns the questions that the learner has to confirm before a hand-in. */
-function questionsFor(assignment: Assignment, grade: Grade | undefined): readonly string[] {
-  const { dueAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
-  const { latePercent: percent } = assignment;
-  const isLate = dueAtMs !== null && dueAtMs < membership.nowMs.value;
-  return [
-    grade?.handIn ? texts.handInAgainSure : [],
-    grade?.sources.some(Boolean) ? [] : texts.handInEmptySure,
-    isLate && percent ? fill(texts.handInLateSure, { percent }) : [],
-  ].flat();
-}
-
 export function AssignmentCard({ assignment }: { readonly assignment: Assignment }): VNode {
   const [news, setNews] = useState('');
   useEffect(loadTitles, []);
-  const { title, steps } = assignment;
+  const { title } = assignment;
   const grade = gradeIn({ grades: membership.grades.value }, assignment);
   const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
   const isClosed = closesAtMs !== null && closesAtMs < membership.nowMs.value;
+  const openCount = openStepsOf(assignment, grade).length;
   const send = async () => {
-    if (!questionsFor(assignment, grade).every((question) => confirm(question))) return;
+    const context = { texts, nowMs: membership.nowMs.value, titleOf: stepTitle };
+    const question = questionBeforeHandIn(assignment, grade, context);
+    if (question !== '' && !confirm(question)) return;
     setNews(texts.handingIn);
     setNews(await handIn(assignment).catch(() => texts.unreadable));
   };
@@ -164,9 +126,12 @@ export function AssignmentCard({ assignment }: { readonly assignment: Assignment
     <section aria-label={title}>
       <h2>
         {title} {membership.isOverdue(assignment) && <mark>{texts.overdue}</mark>}
+        {grade?.handIn && 0 < openCount && (
+          <mark>{fill(texts.openSteps, { count: openCount })}</mark>
+        )}
       </h2>
       <Terms assignment={assignment} grade={grade} />
-      <Lessons steps={steps} passed={steps.filter((_, at) => grade?.sources[at])} />
+      <AssignedSteps assignment={assignment} grade={grade} />
       {!assignment.countsHelped && <small>{texts.showMeEarnsNothing}</small>}
       {!assignment.isHidden && grade && (
         <details>

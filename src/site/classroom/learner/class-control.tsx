@@ -1,6 +1,7 @@
 import { computed, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { fill } from '../../../ui/translate.ts';
+import { keepingPlace } from '../../islands/keep-place.ts';
 import { ClassTimer, Countdown } from '../board.tsx';
 import { readClassItem } from '../class-token.ts';
 import { Button } from '../shared-views.tsx';
@@ -55,8 +56,13 @@ export function showClassControl(): void {
   place();
   const { classList } = document.documentElement;
   classList.add('in-class');
-  isOpen.subscribe((value) => classList.toggle('has-class-panel', value));
-  membership.sharing.subscribe(({ isShared }) => classList.toggle('is-sharing', isShared));
+  // Each of these takes room from the lesson's text.
+  const layOut = (name: string, isOn: boolean) => {
+    if (classList.contains(name) !== isOn) keepingPlace(() => classList.toggle(name, isOn));
+  };
+  isOpen.subscribe((value) => layOut('has-class-panel', value));
+  membership.shownScreen.subscribe((screen) => layOut('has-class-screen', screen !== undefined));
+  membership.sharing.subscribe(({ isShared }) => layOut('is-sharing', isShared));
   membership.board.subscribe((board) => {
     if (board !== undefined) timer.take(board);
     classList.toggle('is-show-me-off', board?.isShowMeOff ?? readClassItem('show-me') === 'off');
