@@ -51,17 +51,17 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await click(ada, 'Assignments');
   await expectInView(ada.getByRole('heading', { name: '作业一 overdue' }));
   expect(await questionAfter(ada, 'Hand in')).toMatch(/not passed earn no points.*counts as late/s);
-  await ada.getByText('The class has your hand-in').waitFor();
+  await ada.getByText('The class has your submission').waitFor();
   expect(await ada.getByText('overdue').count()).toBe(0);
   await expectInView(ada.getByRole('heading', { name: '作业一 steps not passed' }));
 
   const token = String(await ada.evaluate('localStorage["classroom-token"]'));
   const lab = await pages.served.enter({ type: 'resume', token });
   lab.send({ type: 'checked', lesson, step: 'broker', passed: true, found: '' });
-  await expectInView(ada.getByText('You have passed steps since your hand-in'));
+  await expectInView(ada.getByText('You have passed steps since your submission'));
   await row.getByText('reported 1').waitFor();
-  expect(await questionAfter(ada, 'Withdraw')).toContain('Withdraw your hand-in?');
-  await ada.getByText('Your hand-in is withdrawn').waitFor();
+  expect(await questionAfter(ada, 'Withdraw')).toContain('Withdraw your submission?');
+  await ada.getByText('Your submission is withdrawn').waitFor();
   await row.getByText(/^withdrawn .* \(overdue\)$/).waitFor();
 
   await click(ada, 'Hand in');
@@ -186,7 +186,7 @@ test('the buttons of long imports are in view, and a listed learner does not inh
   await click(owner, 'Assignments');
   const work = { savedAtMs: 1, passed: [`${lesson}#broker`], helped: [], files: {} };
   await owner
-    .getByLabel('Hand-in files, up to')
+    .getByLabel('Submission files, up to')
     .setInputFiles(
       people.map((each) => asFile(`${each.number}.json`, writeHandInFile({ ...each, ...work }))),
     );

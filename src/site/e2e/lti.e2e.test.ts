@@ -65,7 +65,7 @@ async function assign(owner: Page, title: string): Promise<string> {
   await owner.getByLabel('Kafka Streams, Flink and Spark').check();
   await click(owner, 'Save');
   await owner.locator('option:checked', { hasText: title }).waitFor({ state: 'attached' });
-  await owner.getByRole('heading', { name: 'Import hand-in files' }).waitFor();
+  await owner.getByRole('heading', { name: 'Import submission files' }).waitFor();
   await click(owner, 'Edit');
   return await owner.getByLabel('Address for a learning platform').inputValue();
 }

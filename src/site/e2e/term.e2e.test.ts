@@ -132,12 +132,12 @@ async function doHomework(outside: string): Promise<Buffer> {
   await form.getByLabel('Student number').fill('００２３００２');
   await form.getByLabel('Your name').fill('周 杰');
   await expect
-    .poll(async () => String(await downloaded(form, 'Save hand-in file')), {
+    .poll(async () => String(await downloaded(form, 'Save submission file')), {
       ...patiently,
       interval: 500,
     })
     .toContain('no-cors');
-  const file = await downloaded(form, 'Save hand-in file');
+  const file = await downloaded(form, 'Save submission file');
   await page.context().close();
   return file;
 }
@@ -161,7 +161,7 @@ async function handInAtHome(origin: string, code: unknown): Promise<Page> {
 async function grade(owner: Page, homework: Buffer): Promise<void> {
   await press(owner, 'Assignments');
   await owner
-    .getByLabel('Hand-in files, up to')
+    .getByLabel('Submission files, up to')
     .setInputFiles([asFile('a.json', homework), asFile('cut.json', homework.subarray(0, 200))]);
   await expectInView(owner.getByText('cut.json is damaged'));
   await press(owner, 'Import files (1)');
@@ -178,7 +178,7 @@ async function grade(owner: Page, homework: Buffer): Promise<void> {
   await expectInView(owner.getByText('are not saved yet'));
   await press(owner, 'Save');
   await owner.getByText('Saved', { exact: true }).waitFor();
-  const zip = unzipSync(await downloaded(owner, 'Hand-ins as zip'));
+  const zip = unzipSync(await downloaded(owner, 'Submissions as zip'));
   expect(strFromU8(zip[`0023001 李娜/${lesson}/worker1/export/Export.ts`]!)).toContain(
     'long-words',
   );

@@ -7,7 +7,7 @@ export const classEn = {
   name: 'Your name',
   join: 'Join',
   whatIsSeen:
-    'The instructor sees your name, the step where you are, the results of your checks, your use of Show me, and your questions. The class stores the files that you edit, up to 4 MiB. The instructor can read them in a hand-in or a backup. Nobody sees your screen unless you allow it.',
+    'The instructor sees your name, the step where you are, the results of your checks, your use of Show me, and your questions. The class stores the files that you edit, up to 4 MiB. The instructor can read them in a submission or a backup. Nobody sees your screen unless you allow it.',
   notEncrypted:
     'This connection is not encrypted. Others in your network can read what you send, so use no password here that you use elsewhere.',
   noClass:
@@ -119,22 +119,24 @@ export const classEn = {
   handIn: 'Hand in',
   handingIn: 'Handing in',
   handedIn: 'Handed in {time}',
-  filesHandedIn: 'The class has your hand-in. Files in it: {names}',
+  filesHandedIn: 'The class has your submission. Files in it: {names}',
   saveBeforeHandIn:
     'Nothing was handed in, because {names} has unsaved changes. Save it in its lesson, then try again.',
-  handInIsOld: 'You have passed steps since your hand-in. Hand in again, so that your files count.',
+  handInIsOld:
+    'You have passed steps since your submission. Hand in again, so that your files count.',
   deleteLeftFirst: 'The work of {name} would become yours. Delete it below, then join.',
   handInLeftOut: 'Left out, because they are too large or not text: {names}.',
-  notHandedIn: 'The class has not confirmed your hand-in. Try again when the connection is back.',
+  notHandedIn:
+    'The class has not confirmed your submission. Try again when the connection is back.',
   handInLater: 'You have sent many files in a short time. Try again in a minute.',
   homeworkTitle: 'Hand in homework as a file',
   homeworkIntro:
-    'If you cannot reach your class, save a hand-in file and send it to your instructor. It holds your name, your passed steps, your use of Show me and your edited files. It holds no code for signing in.',
+    'If you cannot reach your class, save a submission file and send it to your instructor. It holds your name, your passed steps, your use of Show me and your edited files. It holds no code for signing in.',
   number: 'Student number',
   noWorkYet: 'This browser has no passed step and no edited file yet. Do the lessons first.',
   lessonWork: 'steps: {steps}, files: {files}',
   chooseLesson: 'Tick at least one lesson.',
-  saveHandIn: 'Save hand-in file',
+  saveHandIn: 'Save submission file',
   handInSaved: 'The file is in your downloads. Send it to your instructor as it is.',
   handInNotSaved: 'The file could not be made. Reload the page and try again.',
   diskFull:
@@ -142,9 +144,9 @@ export const classEn = {
   drills: 'On-call drills',
   withdraw: 'Withdraw',
   withdrawSure:
-    'Withdraw your hand-in? Your files and passed steps stay. A new hand-in after the due date counts as late.',
-  withdrawn: 'Your hand-in is withdrawn.',
-  withdrawRefused: 'Not withdrawn: your hand-in has been judged or replaced meanwhile.',
+    'Withdraw your submission? Your files and passed steps stay. A new submission after the due date counts as late.',
+  withdrawn: 'Your submission is withdrawn.',
+  withdrawRefused: 'Not withdrawn: your submission has been judged or replaced meanwhile.',
   notWithdrawn: 'The class has not confirmed this. Try again when the connection is back.',
   overdue: 'overdue',
   overdueCount: '{count} overdue',
@@ -164,7 +166,8 @@ export const classEn = {
   closes: 'closes {time}',
   isClosed: 'This assignment is closed. Later work does not count.',
   marksHidden: '{max} points, marks not released yet',
-  recheckWaiting: 'Your new hand-in is waiting for a Re-check. Until then, earlier failures stand.',
+  recheckWaiting:
+    'Your new submission is waiting for a Re-check. Until then, earlier failures stand.',
   recheckUnchecked:
     'The instructor’s lab could not check your program. That has cost you no points.',
   assigned: 'Assigned',

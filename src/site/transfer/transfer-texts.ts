@@ -29,7 +29,7 @@ const en = {
   lessonHas: 'Passed steps: {steps} · Edited files: {files}',
   drafts: 'Unsaved text: {names}',
   leftOut:
-    'Only on the machines, and in no export or hand-in (over 256 KiB, not text, or beyond 2,000 files): {names}',
+    'Only on the machines, and in no export or submission (over 256 KiB, not text, or beyond 2,000 files): {names}',
   lab: 'Machines of {when}, {size} MiB',
   labIsOpen: 'open in another tab',
   labIsNewest: 'newest',
