@@ -45,7 +45,7 @@ export class Classroom {
     this.#room = new Room(ports, options);
     this.#door = new Door(this.#room);
     this.#delivery = new GradeDelivery(this.#room);
-    this.#room.onGrades = (learner) => this.#delivery.look(learner);
+    this.#room.tell.onGrades = (learner) => this.#delivery.look(learner);
   }
 
   /** Reads the event log. Creates a join code if the class has none. */
@@ -61,7 +61,7 @@ export class Classroom {
    */
   #scheduleUpkeep(): void {
     if (this.#isClosed) return;
-    this.#room.rewriteSoon();
+    this.#room.journal.rewriteSoon();
     const again = () => this.#scheduleUpkeep();
     this.#upkeep = this.#room.ports.scheduler.after(
       upkeepEveryMs,
@@ -76,7 +76,7 @@ export class Classroom {
     for (const { id } of expired) await dismiss(this.#room, id);
     if (expired.length === 0 || 0 < state.learners.size) return;
     await this.#room.rotateCode();
-    this.#room.tellRoom();
+    this.#room.tell.room();
   }
 
   /** Ends the timers and all connections. Must be called before the event log closes. */
@@ -144,9 +144,9 @@ export class Classroom {
   #closed(connection: Connection): void {
     const { member } = connection;
     this.#room.members.remove(connection);
-    for (const learner of this.#room.screens.closed(connection)) this.#room.tellAbout(learner);
-    if ('id' in member) this.#room.tellAbout(member.id);
-    if (member.role === 'instructor') this.#room.tellRoom();
+    for (const learner of this.#room.screens.closed(connection)) this.#room.tell.about(learner);
+    if ('id' in member) this.#room.tell.about(member.id);
+    if (member.role === 'instructor') this.#room.tell.room();
   }
 
   async #receive(connection: Connection, text: string): Promise<void> {

@@ -1,9 +1,10 @@
 import { isTimeZone } from '../grades/days-late.ts';
 import type { EntryMessage } from '../messages/client-messages.ts';
 import type { RefusalReason } from '../messages/server-messages.ts';
-import { anonymous, type Room } from '../room/room.ts';
+import type { Room } from '../room/room.ts';
 import { tokenFor } from '../room/room-address.ts';
 import type { ClassLearner } from '../room/room-ports.ts';
+import { anonymous } from '../room/room-views.ts';
 import { setTimeZone } from '../work/assignments.ts';
 import { versionsOf } from '../work/saved-files.ts';
 import { cleanDisplayName, isLookAlike, nameKey, numbered } from './display-name.ts';
@@ -50,7 +51,7 @@ export class Door {
       case 'own':
         if (!this.#isOwner(message.token)) return 'unknown-token';
         this.#room.members.change(connection, { role: 'owner' });
-        send(connection, { type: 'owning', summary: this.#room.summary });
+        send(connection, { type: 'owning', summary: this.#room.views.summary });
         return undefined;
       case 'teach':
         return await this.#teach(connection, message);
@@ -79,8 +80,8 @@ export class Door {
 
   /** The token that the terminal shows, until the owner replaces the link. */
   get #instructorToken(): string {
-    const { state, options, linkToken } = this.#room;
-    return state.linkEpoch === 0 ? options.instructorToken : linkToken;
+    const { state, options, views } = this.#room;
+    return state.linkEpoch === 0 ? options.instructorToken : views.linkToken;
   }
 
   #isOwner(token: string): boolean {
@@ -93,12 +94,12 @@ export class Door {
   ): Promise<RefusalReason | undefined> {
     const room = this.#room;
     const isOwner = this.#isOwner(token);
-    const links = [this.#instructorToken, room.linkToken].map(hashOf);
+    const links = [this.#instructorToken, room.views.linkToken].map(hashOf);
     const isAssistant = hashOf(token) === hashOf(this.#tokenOf('assistant'));
     if (!isOwner && !isAssistant && !links.includes(hashOf(token))) return 'unknown-token';
     if (!isAssistant && room.state.zone === undefined && timeZone && isTimeZone(timeZone))
       await setTimeZone(room, timeZone);
-    const { instructors, driver } = room.view;
+    const { instructors, driver } = room.views.room;
     // A single instructor always leads. With several, the driver hands over.
     if (instructors.length === 0 && driver !== seat) await room.record({ type: 'driver', seat });
     const shown =
@@ -107,25 +108,25 @@ export class Door {
     room.members.change(connection, { role: 'instructor', seat, name: shown, isAssistant });
     send(connection, {
       type: 'teaching',
-      room: room.view,
-      learners: room.learnerViews(),
+      room: room.views.room,
+      learners: room.views.learners(),
       observerToken: this.#tokenOf('observer'),
       assistantToken: this.#tokenOf('assistant'),
       isAssistant,
-      linkToken: room.linkToken,
+      linkToken: room.views.linkToken,
       isOwner,
     });
-    send(connection, { type: 'board', board: room.board(true) });
-    room.tellRoom();
+    send(connection, { type: 'board', board: room.views.board(true) });
+    room.tell.room();
     return undefined;
   }
 
   #observe(connection: Connection): void {
     const { members, state } = this.#room;
     members.change(connection, { role: 'observer' });
-    const learners = this.#room.learnerViews().map(anonymous);
+    const learners = this.#room.views.learners().map(anonymous);
     send(connection, { type: 'observing', code: state.code ?? '', learners });
-    send(connection, { type: 'board', board: this.#room.board(true) });
+    send(connection, { type: 'board', board: this.#room.views.board(true) });
     this.#room.screens.look(connection, true);
   }
 
@@ -189,10 +190,10 @@ export class Door {
 
   /** Returns the learner's name in the class. A name that is taken gets a number, except on a roster. */
   #nameFor(typed: string): string | { readonly refusal: RefusalReason } {
-    const { state, view } = this.#room;
+    const { state, views } = this.#room;
     const name = cleanDisplayName(typed);
     if (name === undefined) return { refusal: 'bad-name' };
-    if (isLookAlike(name, view.instructors)) return { refusal: 'bad-name' };
+    if (isLookAlike(name, views.room.instructors)) return { refusal: 'bad-name' };
     const names = [...state.learners.all].flatMap((each) => [each.name, each.userStem ?? '']);
     const taken = new Set(names.map((each) => each.toLowerCase()));
     for (const joining of this.#joining.values()) taken.add(joining.toLowerCase());
@@ -247,13 +248,13 @@ export class Door {
         helped,
         user: this.#room.ports.cluster.userOf(learner),
       });
-      send(connection, { type: 'board', board: this.#room.board(false) });
+      send(connection, { type: 'board', board: this.#room.views.board(false) });
       send(connection, { type: 'saved', versions: versionsOf(learner) });
       send(connection, { type: 'assignments', assignments: [...state.assignments.values()] });
       if (hint?.isAccepted === null) send(connection, { type: 'hint', hint });
       if (state.hasCluster) send(connection, { type: 'cluster', isOpen: true });
       if (screens.consentsOf(id).isShared) screens.tellSharing(id);
     }
-    this.#room.tellAbout(id);
+    this.#room.tell.about(id);
   }
 }

@@ -20,16 +20,16 @@ export async function enrol(room: Room, listed: readonly Person[]): Promise<void
   const learnersMax = Math.min(settings.learnersMax, room.options.learnersMax);
   if (learnersMax < learners.present.length + added.length) throw new RejectedError('full');
   await room.record({ type: 'locked', isLocked: true });
-  room.tellBoard();
+  room.tell.board();
   const atMs = room.ports.clock.nowMs();
   await Promise.all(
     added.map(async ({ id: number, name }) => {
       const learner = room.newId();
       await room.record({ type: 'enrolled', learner, name, number, atMs });
-      room.tellAbout(learner);
+      room.tell.about(learner);
     }),
   );
-  room.tellRoom();
+  room.tell.room();
 }
 
 /** Changes a learner's name and student number. Rejects with RejectedError. */
@@ -40,15 +40,15 @@ export async function rename(room: Room, learner: string, person: Person): Promi
   );
   if (number !== '' && isTaken) throw new RejectedError('number-taken');
   await room.record({ type: 'renamed', learner, name, number });
-  room.tellAbout(learner);
+  room.tell.about(learner);
 }
 
 /** Copies the results of a duplicate to another learner, and removes the duplicate. Rejects with RejectedError. */
 export async function merge(room: Room, from: string, into: string): Promise<void> {
-  if (from === into || room.learnerView(into) === undefined)
+  if (from === into || room.views.learner(into) === undefined)
     throw new RejectedError('unknown-learner');
   await room.record({ type: 'merged', learner: into, from, mergedAtMs: room.ports.clock.nowMs() });
-  room.tellAbout(into);
+  room.tell.about(into);
   tellSaved(room, into);
   await remove(room, from);
 }

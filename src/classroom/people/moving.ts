@@ -48,7 +48,7 @@ export async function moveIn(room: Room, text: string): Promise<void> {
   );
   await restore(room, id);
   tellSaved(room, id);
-  await room.dropUnused(blobs);
+  await room.files.dropUnused(blobs);
 }
 
 /**

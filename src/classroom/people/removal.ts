@@ -9,13 +9,13 @@ export async function remove(room: Room, learner: string): Promise<void> {
   if (room.state.learners.get(learner)?.isWaiting === true) return await dismiss(room, learner);
   await room.record({ type: 'removed', learner, isRemoved: true });
   tellLeft(room, learner);
-  room.tellRoom();
+  room.tell.room();
 }
 
 export async function restore(room: Room, learner: string): Promise<void> {
   await room.record({ type: 'removed', learner, isRemoved: false });
-  room.tellAbout(learner);
-  room.tellRoom();
+  room.tell.about(learner);
+  room.tell.room();
 }
 
 /** Erases a learner with results and topics. The event log forgets the learner within a minute. */
@@ -24,9 +24,9 @@ export async function dismiss(room: Room, learner: string): Promise<void> {
   if (known === undefined) return;
   await room.record({ type: 'left', learner });
   tellLeft(room, learner);
-  if (known.isRemoved) room.tellRoom();
-  room.rewriteSoon();
-  await room.dropUnused(blobsOf(known));
+  if (known.isRemoved) room.tell.room();
+  room.journal.rewriteSoon();
+  await room.files.dropUnused(blobsOf(known));
   await room.ports.cluster.disconnect(known);
 }
 
@@ -34,7 +34,7 @@ export async function dismiss(room: Room, learner: string): Promise<void> {
 export async function resetCode(room: Room, learner: string): Promise<void> {
   await room.record({ type: 'code-reset', learner });
   unseat(room, learner, { type: 'refused', reason: 'unknown-token' });
-  room.tellAbout(learner);
+  room.tell.about(learner);
 }
 
 /** Ends all that the learner's open connections may do, and sends them a last message. */
@@ -47,7 +47,7 @@ export function unseat(room: Room, learner: string, message: ServerMessage): voi
     send(connection, message);
   }
   room.ports.cluster.cut(learner);
-  if (wasShown) room.tellBoard();
+  if (wasShown) room.tell.board();
 }
 
 function tellLeft(room: Room, learner: string): void {

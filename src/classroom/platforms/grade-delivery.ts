@@ -76,7 +76,7 @@ export class GradeDelivery {
     const learner = room.state.learners.get(id);
     const assignment = room.state.assignments.get(assignmentId);
     const grade =
-      learner && room.gradesOf(learner).find((each) => each.assignment === assignmentId);
+      learner && room.views.gradesOf(learner).find((each) => each.assignment === assignmentId);
     const score = assignment && grade && scoreFor(activity, grade, assignment);
     if (!score) return activity;
     const { link } = activity;
@@ -101,7 +101,7 @@ export class GradeDelivery {
     if (known.length === 0) return;
     const activities = known.flatMap((each) => (each.link === before.link ? (after ?? []) : each));
     await this.#room.record({ type: 'submitted', learner, assignment, change: { activities } });
-    this.#room.tellAbout(learner);
+    this.#room.tell.about(learner);
   }
 
   #retryLater(key: string, learner: string): void {

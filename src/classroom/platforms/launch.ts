@@ -20,7 +20,7 @@ export interface LaunchedLearner {
 export function assignmentWithKey(room: Room, key: string): Assignment | undefined {
   const hash = hashOf(key);
   return [...room.state.assignments.values()].find(
-    ({ id }) => hashOf(room.launchKeyOf(id)) === hash,
+    ({ id }) => hashOf(room.views.launchKeyOf(id)) === hash,
   );
 }
 
@@ -51,9 +51,9 @@ export async function launch(room: Room, given: Launch): Promise<LaunchedLearner
     await room.record({ type: 'submitted', learner, assignment: assignment.id, change });
     // The grades of the others are now missing from the platform.
     if (isFirst)
-      room.members.tell('instructor', { type: 'learners', learners: room.learnerViews() });
+      room.members.tell('instructor', { type: 'learners', learners: room.views.learners() });
   }
-  room.tellAbout(learner);
+  room.tell.about(learner);
   return { token, assignment: assignment.id, lesson: assignment.steps[0]?.split('#')[0] ?? '' };
 }
 

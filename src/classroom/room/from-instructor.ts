@@ -57,8 +57,8 @@ function isForDriver(message: InstructorMessage): boolean {
 /** Sends the effects of an event to everybody whom it concerns. */
 function tell(room: Room, event: BoardEvent): void {
   if (event.type === 'hinted') sendHint(room, event);
-  else if ('learner' in event) room.tellAbout(event.learner);
-  else room.tellBoard();
+  else if ('learner' in event) room.tell.about(event.learner);
+  else room.tell.board();
   if (event.type === 'resolved') room.members.tellLearner(event.learner, { type: 'answered' });
 }
 
@@ -98,10 +98,10 @@ function eventOf(room: Room, message: InstructorMessage, by: string): BoardEvent
 function sendHint(room: Room, { learner, hint }: ClassEvent & { readonly type: 'hinted' }): void {
   if (learner === null) {
     room.members.tell('learner', { type: 'hint', hint });
-    for (const { id } of room.state.learners.all) room.tellAbout(id);
+    for (const { id } of room.state.learners.all) room.tell.about(id);
   } else {
     room.members.tellLearner(learner, { type: 'hint', hint });
-    room.tellAbout(learner);
+    room.tell.about(learner);
   }
 }
 
@@ -116,7 +116,7 @@ async function control(
     case 'show':
       if (message.learner === null) {
         screens.endShow();
-        return room.tellBoard();
+        return room.tell.board();
       }
       return screens.request({ learner: message.learner, consent: 'show', by: connection });
     case 'watch':
@@ -127,27 +127,27 @@ async function control(
       return screens.type(connection, message.learner, message.data);
     case 'unwatch':
       screens.unwatch(connection, message.learner);
-      return room.tellAbout(message.learner);
+      return room.tell.about(message.learner);
     case 'drive':
       return await drive(room, connection, message.seat);
     case 'settings':
       await room.record(message);
-      room.tellBoard();
-      return room.tellRoom();
+      room.tell.board();
+      return room.tell.room();
     case 'lock':
       await room.record({ type: 'locked', isLocked: message.isLocked });
-      room.tellBoard();
-      return room.tellRoom();
+      room.tell.board();
+      return room.tell.room();
     case 'rotate':
       await room.rotateCode();
-      return room.tellRoom();
+      return room.tell.room();
     case 'purge':
       return await purge(room);
     case 'cluster':
       return await setCluster(room, message.isOpen);
     case 'broker':
       await room.ports.cluster.setBroker(message).catch(clusterFailed);
-      return room.tellRoom();
+      return room.tell.room();
     default:
       return await handleWork(room, message);
   }
@@ -208,13 +208,13 @@ function clusterFailed(cause: unknown): never {
 async function purge(room: Room): Promise<void> {
   await room.rotateCode();
   for (const { id } of [...room.state.learners.all]) await dismiss(room, id);
-  room.tellRoom();
+  room.tell.room();
 }
 
 /** The driver hands over. Anybody else can take over only when the driver is gone, and an instructor from an assistant. */
 async function drive(room: Room, connection: Connection, seat: string): Promise<void> {
   const { member } = connection;
-  const { instructors, driver } = room.view;
+  const { instructors, driver } = room.views.room;
   const isOnline = (each: string | null) => instructors.some((one) => one.seat === each);
   if (member.role !== 'instructor' || !isOnline(seat)) return;
   const isOutranked =
@@ -223,7 +223,7 @@ async function drive(room: Room, connection: Connection, seat: string): Promise<
     throw new RejectedError('not-driver');
   }
   await room.record({ type: 'driver', seat });
-  room.tellRoom();
+  room.tell.room();
 }
 
 async function admit(room: Room, learner: string): Promise<void> {
@@ -233,13 +233,13 @@ async function admit(room: Room, learner: string): Promise<void> {
     room.members.change(connection);
     send(connection, { type: 'admitted' });
   }
-  room.tellAbout(learner);
+  room.tell.about(learner);
 }
 
 export async function setCluster(room: Room, isOpen: boolean): Promise<void> {
   if (isOpen === room.state.hasCluster) return;
-  await (isOpen ? room.openCluster() : room.ports.cluster.close()).catch(clusterFailed);
+  await (isOpen ? room.cluster.open() : room.ports.cluster.close()).catch(clusterFailed);
   await room.record({ type: 'cluster', isOpen });
-  room.tellRoom();
+  room.tell.room();
   room.members.tell('learner', { type: 'cluster', isOpen });
 }

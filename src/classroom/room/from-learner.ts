@@ -16,29 +16,29 @@ export async function fromLearner(
   switch (message.type) {
     case 'at':
       await room.record({ ...message, type: 'moved', learner, atMs });
-      return room.tellAbout(learner);
+      return room.tell.about(learner);
     case 'checked':
       await room.record({ ...message, learner, atMs });
       confirmStored(connection, message.id);
-      room.tellAbout(learner);
-      if (message.passed) await room.verify(learner, `${message.lesson}#${message.step}`);
+      room.tell.about(learner);
+      if (message.passed) await room.cluster.verify(learner, `${message.lesson}#${message.step}`);
       return;
     case 'ask':
       await room.record({ ...message, type: 'asked', learner, atMs });
       confirmStored(connection, message.id);
-      return room.tellAbout(learner);
+      return room.tell.about(learner);
     case 'unask':
       await room.record({ type: 'resolved', learner });
-      return room.tellAbout(learner);
+      return room.tell.about(learner);
     case 'vote':
       return await vote(room, connection, learner, message);
     case 'confirm':
       await room.record({ ...message, type: 'confirmed', learner });
-      return room.tellAbout(learner);
+      return room.tell.about(learner);
     case 'allow':
       room.screens.answer(learner, message.consent, message.isAllowed);
-      if (message.consent === 'show') room.tellBoard();
-      return room.tellAbout(learner);
+      if (message.consent === 'show') room.tell.board();
+      return room.tell.about(learner);
     case 'screen':
       if (connection.screenLimit.take()) room.screens.publish(learner, message);
       return;
@@ -55,13 +55,13 @@ export async function fromLearner(
         atMs,
       });
       confirmStored(connection, message.id);
-      return room.tellAbout(learner);
+      return room.tell.about(learner);
     case 'sign-out':
       await room.record({ type: 'signed-out', learner, tokenHash: hashOf(message.token) });
       confirmStored(connection, message.id);
       // Each browser enters again. Only those with another token succeed.
       unseat(room, learner, { type: 'admitted' });
-      return room.tellAbout(learner);
+      return room.tell.about(learner);
   }
 }
 
@@ -75,7 +75,7 @@ export async function learnerRequest(
     case 'save-files':
       return await saveFiles(room, learner, request);
     case 'read-files':
-      room.spendOnFiles(
+      room.files.spend(
         learner,
         (room.state.learners.get(learner)?.saved[request.lesson]?.bytes ?? 0) / 4,
       );
@@ -96,7 +96,7 @@ async function vote(
   if (room.state.poll?.isOpen !== true || room.state.poll.id !== poll) return;
   await room.record({ type: 'voted', learner, poll, choice });
   confirmStored(connection, id);
-  room.tellCounts();
+  room.tell.counts();
 }
 
 function confirmStored(connection: Connection, id: string | undefined): void {

@@ -12,7 +12,7 @@ import type { Room } from './room.ts';
 /** Does what the server's owner asks for, and returns the result. Rejects with RejectedError. */
 export async function fromOwner(room: Room, message: OwnerMessage): Promise<unknown> {
   const result = await room.inTurn(() => manage(room, message));
-  room.tellRoom();
+  room.tell.room();
   return result;
 }
 
@@ -50,7 +50,7 @@ async function archive(room: Room, isArchived: boolean): Promise<void> {
   if (!isArchived) return;
   for (const { id } of room.state.learners.present) {
     unseat(room, id, { type: 'refused', reason: 'archived' });
-    room.tellAbout(id);
+    room.tell.about(id);
   }
   await setCluster(room, false);
 }
@@ -59,7 +59,7 @@ async function resetLink(room: Room): Promise<void> {
   await room.record({ type: 'link-reset', epoch: room.state.linkEpoch + 1 });
   const { members, screens } = room;
   for (const connection of [...members.with('instructor'), ...members.with('observer')]) {
-    for (const learner of screens.closed(connection)) room.tellAbout(learner);
+    for (const learner of screens.closed(connection)) room.tell.about(learner);
     members.change(connection);
     // Each page enters again. Only the owner's succeed.
     send(connection, { type: 'admitted' });

@@ -48,7 +48,7 @@ export async function setTimeZone(room: Room, name: string): Promise<void> {
   const sinceMs = room.state.zone?.sinceMs ?? room.ports.clock.nowMs();
   await room.record({ type: 'zoned', zone: { name, sinceMs } });
   if (0 < room.state.assignments.size) tellAssignments(room);
-  else room.tellRoom();
+  else room.tell.room();
 }
 
 function refuseIfClosed(room: Room, work: Work): void {
@@ -75,16 +75,16 @@ export async function unassign(room: Room, assignment: string): Promise<void> {
   );
   await room.record({ type: 'unassigned', assignment });
   tellAssignments(room);
-  await room.dropUnused(handIns);
+  await room.files.dropUnused(handIns);
 }
 
 function tellAssignments(room: Room): void {
   const assignments = [...room.state.assignments.values()];
   room.members.tell('learner', { type: 'assignments', assignments });
   // One message, because one for each learner could overflow an instructor's connection.
-  room.members.tell('instructor', { type: 'learners', learners: room.learnerViews() });
-  room.tellRoom();
-  for (const { id } of room.state.learners.present) room.tellGrades(id);
+  room.members.tell('instructor', { type: 'learners', learners: room.views.learners() });
+  room.tell.room();
+  for (const { id } of room.state.learners.present) room.tell.grades(id);
 }
 
 /** Replaces the learner's hand-in. */
@@ -96,7 +96,7 @@ export async function handIn(
   const work = { learner, assignment };
   const atMs = room.ports.clock.nowMs();
   refuseIfClosed(room, work);
-  room.spendOnFiles(learner, checkedSize(room, assignment, files));
+  room.files.spend(learner, checkedSize(room, assignment, files));
   await storeBlob(room, files, (blob) => [
     submissionIn(room, work).handIn?.blob,
     {
@@ -105,7 +105,7 @@ export async function handIn(
       change: { handIn: { blob, atMs, isImported: false, ...digestOf(files) } },
     },
   ]);
-  room.tellAbout(learner);
+  room.tell.about(learner);
 }
 
 /** Deletes the learner's hand-in. Passed steps and edited files stay. Call it in the room's turn. */
@@ -119,8 +119,8 @@ export async function withdraw(
   refuseIfClosed(room, { learner, assignment });
   if (blob?.id !== id || !mayWithdraw(submission)) throw new RejectedError('conflict');
   await room.record({ type: 'withdrawn', learner, assignment, atMs: room.ports.clock.nowMs() });
-  room.tellAbout(learner);
-  await room.dropUnused([blob]);
+  room.tell.about(learner);
+  await room.files.dropUnused([blob]);
 }
 
 function checkedSize(room: Room, assignment: string, files: HandInFiles): number {
@@ -155,7 +155,7 @@ export async function importHandIn(room: Room, message: Message<'import-hand-in'
       },
     ];
   });
-  room.tellAbout(learner);
+  room.tell.about(learner);
 }
 
 export async function readHandIn(room: Room, work: Work): Promise<unknown> {
@@ -171,7 +171,7 @@ export async function judge(room: Room, message: Message<'grade' | 'extend'>): P
       ? { points: message.points, comment: message.comment }
       : { extendedToMs: message.dueAtMs };
   await room.record({ type: 'submitted', learner, assignment, change });
-  room.tellAbout(learner);
+  room.tell.about(learner);
 }
 
 /** Stores the results of Re-check, if the hand-in is still the one that was run. */
@@ -182,5 +182,5 @@ export async function storeRecheck(room: Room, message: Message<'recheck'>): Pro
   const { steps } = assignmentIn(room, assignment);
   const results = message.results.filter(({ place }) => steps.includes(place));
   await room.record({ type: 'rechecked', learner, assignment, results, superseded });
-  room.tellAbout(learner);
+  room.tell.about(learner);
 }

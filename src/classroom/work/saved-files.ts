@@ -56,10 +56,10 @@ export async function storeBlob(
     })
     .catch(async (error: unknown) => {
       // After other errors, the events may be in the log.
-      if (error instanceof RejectedError) await room.dropUnused([blob]);
+      if (error instanceof RejectedError) await room.files.dropUnused([blob]);
       throw error;
     });
-  if (replaced !== undefined) await room.dropUnused([replaced]);
+  if (replaced !== undefined) await room.files.dropUnused([replaced]);
   return blob;
 }
 
@@ -89,7 +89,7 @@ export async function saveFiles(
     return old;
   };
   check();
-  room.spendOnFiles(learner, bytes);
+  room.files.spend(learner, bytes);
   const atMs = room.ports.clock.nowMs();
   const { id } = await storeBlob(room, files, (blob) => [
     check(),
