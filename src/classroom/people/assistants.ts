@@ -1,27 +1,4 @@
-import type { InstructorMessage } from '../messages/client-messages.ts';
 import type { LearnerView, RoomView, ServerMessage } from '../messages/server-messages.ts';
-
-/** A teaching assistant leads, helps and marks. Every other message of instructors is refused. */
-export const forAssistants: ReadonlySet<InstructorMessage['type']> = new Set([
-  'announce',
-  'lead',
-  'poll',
-  'end-poll',
-  'timer',
-  'show',
-  'hint',
-  'drive',
-  'claim',
-  'resolve',
-  'admit',
-  'watch',
-  'unwatch',
-  'ask-keyboard',
-  'type',
-  'grade',
-  'read-hand-in',
-  'recheck',
-]);
 
 const withoutCode = (learner: LearnerView): LearnerView => ({ ...learner, personalCode: '' });
 const withoutKeys = (room: RoomView): RoomView => ({ ...room, launchKeys: {} });

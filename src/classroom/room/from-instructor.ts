@@ -1,6 +1,5 @@
 import type { InstructorMessage } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
-import { forAssistants } from '../people/assistants.ts';
 import { enrol, merge, rename } from '../people/enrolment.ts';
 import { type Connection, send } from '../people/members.ts';
 import { dismiss, remove, resetCode, restore } from '../people/removal.ts';
@@ -25,6 +24,23 @@ const forDriver: ReadonlySet<InstructorMessage['type']> = new Set([
   'end-poll',
   'timer',
   'show',
+]);
+
+/** A teaching assistant leads, helps and marks. Every other message of instructors is refused. */
+const forAssistants: ReadonlySet<InstructorMessage['type']> = new Set([
+  ...forDriver,
+  'hint',
+  'drive',
+  'claim',
+  'resolve',
+  'admit',
+  'watch',
+  'unwatch',
+  'ask-keyboard',
+  'type',
+  'grade',
+  'read-hand-in',
+  'recheck',
 ]);
 
 type BoardEvent = Exclude<ClassEvent, { readonly type: 'learner' }>;

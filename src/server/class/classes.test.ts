@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { expect, test } from 'vitest';
+import { WebSocket } from 'ws';
 import type { EntryMessage } from '../../classroom/messages/client-messages.ts';
 import { ServedClass } from '../../testing/classroom/served-class.ts';
 import { lesson } from '../../testing/classroom/test-classroom.ts';
@@ -45,6 +47,27 @@ test('an instructor’s link opens one class, and only the owner’s manages cla
     }
     expect(await teach(token, own)).toMatchObject({ type: 'teaching', isOwner: true });
   }
+});
+
+test('an assistant’s link opens one class as an assistant, and no other entry or route', async () => {
+  const { served, links, first, teach } = await openSchool();
+  const entered = await teach(links[1]!);
+  const token = entered?.type === 'teaching' ? entered.assistantToken : '';
+  expect(await teach(token)).toMatchObject({ isAssistant: true, isOwner: false, linkToken: token });
+  for (const entry of [
+    { type: 'own', token, room: 1 },
+    { type: 'teach', token, seat: 's', name: '', room: 2 },
+    { type: 'teach', token: token.replace('1.', '2.'), seat: 's', name: '' },
+    { type: 'resume', token },
+    { type: 'observe', token },
+  ] as const)
+    expect(await first(entry), entry.type).toEqual(refused);
+
+  const { origin } = served;
+  const bridge = new WebSocket(`${origin.replace('http', 'ws')}/classroom/kafka/9092`, { origin });
+  await once(bridge, 'open');
+  bridge.send(token);
+  expect((await once(bridge, 'close')).map(String)).toEqual(['1008', 'unknown learner']);
 });
 
 test('codes and tokens lead to their own class, also after a restart', async () => {
