@@ -9,6 +9,7 @@ import {
   probeOf,
 } from './named-checks.ts';
 import { panels, singlePanes } from './panes.ts';
+import { partDrawingSchema } from './part-drawing.ts';
 import type { Prediction } from './prediction.ts';
 import { measureSchema, predictionWordsSchema } from './prediction-schema.ts';
 import { programCheckSchema } from './program-check.ts';
@@ -211,6 +212,7 @@ export const wordsSchema = z.union([z.string(), z.record(z.string(), z.string())
 export const partSchema = z.strictObject({
   title: wordsSchema,
   description: wordsSchema.default(''),
+  drawing: partDrawingSchema.optional(),
 });
 
 export type LabFile = z.infer<typeof labFileSchema>;

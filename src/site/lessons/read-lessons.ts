@@ -4,6 +4,7 @@ import { course, languages } from 'virtual:brokerlab/course';
 import { sources } from 'virtual:brokerlab/lessons';
 import { type Language, wordsIn } from '../../course/course-config.ts';
 import { partSchema } from '../../course/lesson.ts';
+import { defaultDrawing, type PartDrawing } from '../../course/part-drawing.ts';
 import { siteUrl } from '../site-url.ts';
 import type { LessonData, LessonPage, LessonSource } from './lesson-page.ts';
 import { readFiles, readOverlay } from './read-files.ts';
@@ -18,6 +19,7 @@ export interface PartWithLessons {
   readonly id: string;
   readonly title: string;
   readonly description: string;
+  readonly drawing: PartDrawing;
   readonly lessons: readonly LessonWithData[];
 }
 
@@ -53,10 +55,15 @@ export function lessonPaths() {
 function readPart(
   { partFile, part }: LessonSource,
   lang: Language,
-): Record<'title' | 'description', string> {
-  if (partFile === undefined) return { title: part, description: '' };
-  const { title, description } = new YamlFile(partFile).parse(partSchema);
-  return { title: wordsIn(title, lang), description: wordsIn(description, lang) };
+): Omit<PartWithLessons, 'id' | 'lessons'> {
+  if (partFile === undefined)
+    return { title: part, description: '', drawing: defaultDrawing(part) };
+  const {
+    title,
+    description,
+    drawing = defaultDrawing(part),
+  } = new YamlFile(partFile).parse(partSchema);
+  return { title: wordsIn(title, lang), description: wordsIn(description, lang), drawing };
 }
 
 async function readLesson(source: LessonSource, lang: Language): Promise<LessonWithData> {
