@@ -1,11 +1,5 @@
 import type { ExecResult } from '../../course/check.ts';
-import {
-  emptyProgress,
-  type LessonProgress,
-  passedSteps,
-  type SavedFiles,
-} from '../../course/progress.ts';
-import { toSolutionCommand } from '../../course/solution.ts';
+import { emptyProgress, type LessonProgress, passedSteps } from '../../course/progress.ts';
 import type { BootOptions, Sandbox } from '../../runtime/provider.ts';
 import { fill } from '../../ui/translate.ts';
 import { classEnvironment, classGateway } from '../classroom/class-gateway.ts';
@@ -16,7 +10,9 @@ import type { LessonContext } from '../islands/lesson-context.ts';
 import { labBooted, ticksReplaced } from '../islands/page-signals.ts';
 import { addRun, clearRuns } from '../islands/run-store.ts';
 import { forgetProgress, readProgress } from '../work/progress-store.ts';
+import { connectKeyboard, panelElement, setStatus, showDiskUse } from './lab-panel.ts';
 import '../styles/workbench.css';
+import { toSolutionCommand } from '../../course/solution.ts';
 import { Drafts } from '../work/drafts.ts';
 import { chooseSlot, forgetSlot, type LabSlot, useSlot } from '../work/lab-slot.ts';
 import { bootSandbox, loadProvider } from './boot.ts';
@@ -25,7 +21,7 @@ import { execIn } from './exec.ts';
 import { FileKeeper } from './keeping/file-keeper.ts';
 import { LabKeeping } from './keeping/keep-lab.ts';
 import { takeScreens } from './keeping/kept-screens.ts';
-import { toOverlay } from './keeping/restore.ts';
+import { filesOfNewMachines } from './new-machines.ts';
 import { LabNotes } from './panes/lab-notes.tsx';
 import { LabPanes } from './panes/lab-panes.ts';
 import { showLabTools } from './panes/lab-tools.tsx';
@@ -85,7 +81,7 @@ class LabApp implements RunningLab, StepsLab {
     this.steps = new LabSteps(this, context);
     const onFailure = (error: unknown) => this.#notes.showFailure(error);
     this.#panes = new LabPanes({
-      element: requireElement('[data-work]'),
+      element: panelElement('[data-work]'),
       context,
       sandbox: () => this.sandbox,
       onRunLine: (line, command) => void this.#keepRun(line, command),
@@ -94,7 +90,7 @@ class LabApp implements RunningLab, StepsLab {
     });
     this.terminals = this.#panes.terminals;
     const { ok } = textsIn(workbenchTexts, context.lesson.lang);
-    this.#notes = new LabNotes(requireElement('[data-notes]'), ok, () =>
+    this.#notes = new LabNotes(panelElement('[data-notes]'), ok, () =>
       this.terminals.shown?.focus(),
     );
     this.#keeping = new LabKeeping({
@@ -126,7 +122,7 @@ class LabApp implements RunningLab, StepsLab {
     const progress = work ?? (await readProgress(lesson));
     const options: BootOptions = {
       machines: lesson.lab.machines,
-      files: await this.#filesOf(progress.files),
+      files: await filesOfNewMachines(lesson, progress.files),
       keepAs: this.#slot.id,
       gateway: classGateway(),
       env: lesson.lab.classCluster ? classEnvironment(lesson.lab.machines) : undefined,
@@ -140,9 +136,9 @@ class LabApp implements RunningLab, StepsLab {
     storeFlag(this.#unpreparedFlag, restored === undefined);
     this.steps.passed = new Set(restored && passedSteps(progress, lesson.lab.formerSteps));
     setStatus(statusText(sandbox, text));
-    requireElement('[data-idle]').hidden = true;
+    panelElement('[data-idle]').hidden = true;
     labBooted.send(sandbox);
-    requireElement('[data-work]').hidden = false;
+    panelElement('[data-work]').hidden = false;
     const screens = restored ? takeScreens(this.#slot.id) : {};
     await this.terminals.attach(sandbox, screens, this.#panes.terminalsOfStep);
     if (restored === undefined) await this.#prepare();
@@ -150,7 +146,7 @@ class LabApp implements RunningLab, StepsLab {
     this.#keeping.watch(sandbox);
     await this.#sayHowItStarted(progress);
     await Promise.all([this.#showWorkbench(), keeping]);
-    this.#watchDisk(sandbox).catch(() => undefined);
+    showDiskUse(sandbox, text, this.#running.signal).catch(() => undefined);
   }
 
   async #sayHowItStarted(progress: LessonProgress): Promise<void> {
@@ -173,30 +169,8 @@ class LabApp implements RunningLab, StepsLab {
     const [panes, context] = [this.#panes, this.#context];
     await panes.start();
     const onFailure = (error: unknown) => this.#notes.showFailure(error);
-    showLabTools(requireElement('[data-lab-tools]'), { app: this, panes, context, onFailure });
-    const isReading = document.querySelector('main:focus-within, [data-resuming]') !== null;
-    if (!isReading) this.terminals.shown?.focus();
-    if (!matchMedia('(pointer: coarse)').matches) return;
-    const { showKeyRow } = await import('./terminal/key-row.tsx');
-    showKeyRow(requireElement('[data-key-row]'), () => this.terminals.shown, context.text);
-  }
-
-  async #watchDisk(sandbox: Sandbox): Promise<void> {
-    const { signal } = this.#running;
-    const { watchDisk } = await import('./disk/disk-watch.tsx');
-    const places = {
-      meter: requireElement('[data-disk-meter]'),
-      notice: requireElement('[data-disk-notice]'),
-    };
-    await watchDisk(sandbox, places, this.#context.text, signal);
-  }
-
-  /** Returns the files of fresh machines. Few lessons have downloads, so their code is loaded for them. */
-  async #filesOf(saved: SavedFiles): Promise<BootOptions['files']> {
-    const { files, lab } = this.#context.lesson;
-    const overlay = toOverlay(files, saved);
-    if (lab.downloads.length === 0) return overlay;
-    return (await import('./downloads.ts')).withDownloads(overlay, lab);
+    showLabTools(panelElement('[data-lab-tools]'), { app: this, panes, context, onFailure });
+    await connectKeyboard(this.terminals, context.text);
   }
 
   /** Saves these machines and runs others of this lesson that the browser has kept. */
@@ -346,14 +320,4 @@ class LabApp implements RunningLab, StepsLab {
   get #unpreparedFlag(): string {
     return `unprepared:${this.#slot.id}`;
   }
-}
-
-function requireElement(selector: string): HTMLElement {
-  const element = document.querySelector<HTMLElement>(`[data-lab-panel] ${selector}`);
-  if (element === null) throw new Error(`the page has no ${selector} in its lab panel`);
-  return element;
-}
-
-function setStatus(status: string): void {
-  requireElement('[data-status]').textContent = status;
 }

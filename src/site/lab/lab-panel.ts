@@ -1,0 +1,36 @@
+// What the lab's panel shows around its panes: the status, the notes, the disk's use and the keys of a phone.
+import type { Sandbox } from '../../runtime/provider.ts';
+import type { LessonTexts } from '../i18n/lesson-en.ts';
+import type { Terminals } from './terminal/terminals.ts';
+
+export function panelElement(selector: string): HTMLElement {
+  const element = document.querySelector<HTMLElement>(`[data-lab-panel] ${selector}`);
+  if (element === null) throw new Error(`the page has no ${selector} in its lab panel`);
+  return element;
+}
+
+export function setStatus(status: string): void {
+  panelElement('[data-status]').textContent = status;
+}
+
+/** Gives a terminal the keyboard, unless the learner is reading. A touch screen gets the keys that it lacks. */
+export async function connectKeyboard(terminals: Terminals, text: LessonTexts): Promise<void> {
+  const isReading = document.querySelector('main:focus-within, [data-resuming]') !== null;
+  if (!isReading) terminals.shown?.focus();
+  if (!matchMedia('(pointer: coarse)').matches) return;
+  const { showKeyRow } = await import('./terminal/key-row.tsx');
+  showKeyRow(panelElement('[data-key-row]'), () => terminals.shown, text);
+}
+
+export async function showDiskUse(
+  sandbox: Sandbox,
+  text: LessonTexts,
+  signal: AbortSignal,
+): Promise<void> {
+  const { watchDisk } = await import('./disk/disk-watch.tsx');
+  const places = {
+    meter: panelElement('[data-disk-meter]'),
+    notice: panelElement('[data-disk-notice]'),
+  };
+  await watchDisk(sandbox, places, text, signal);
+}
