@@ -55,6 +55,8 @@ export const signalNumbers = {
   SIGINT: 2,
   SIGQUIT: 3,
   SIGKILL: 9,
+  SIGUSR1: 10,
+  SIGUSR2: 12,
   SIGTERM: 15,
   SIGCONT: 18,
   SIGTSTP: 20,

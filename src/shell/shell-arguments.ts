@@ -1,7 +1,7 @@
 import { knownOptions, Options, ToolError } from './commands/support/tool.ts';
 
 const known = knownOptions(
-  '  -c  -i  -l, --login  -s  -e  -f  -u  -x  -a  -C  -m  -v  -E  -o NAME  --norc  --noprofile  --posix',
+  '  -c  -i  -l, --login  -s  -e  -f  -u  -x  -a  -C  -m  -v  -n  -E  -o NAME  --norc  --noprofile  --posix',
 );
 
 /** The arguments of `bash`. */
@@ -20,7 +20,7 @@ export interface ShellArguments {
 /** Throws ToolError. */
 export function parseShellArguments(args: readonly string[]): ShellArguments {
   const options = new Options(args, known, { stopsAtOperand: true });
-  const letters = [...'efuxaCmvE'].filter((letter) => options.has(letter));
+  const letters = [...'efuxaCmvnE'].filter((letter) => options.has(letter));
   const named = options.values('o').flatMap((name) => ['-o', name]);
   const settings = [...letters.map((letter) => `-${letter}`), ...named];
   const operands = options.operands[0] === '-' ? options.operands.slice(1) : options.operands;

@@ -32,6 +32,8 @@ export interface ShellHost {
   readonly user: string;
   /** The shell's own pid: `$$`. */
   readonly pid: number;
+  /** `$PPID`. */
+  readonly parentPid: number;
   /** The shell's standard streams. With a terminal they are `terminal.input` and `terminal.output`, the very objects. */
   readonly stdin: ByteSource;
   readonly stdout: ByteSink;

@@ -57,7 +57,6 @@ function createEnvironment(host: ShellHost, isInteractive: boolean): Environment
     jobs: new JobTable(),
     history: [],
     isInteractive,
-    startedAtMs: host.clock.monotonicMs(),
     execute,
     runSource,
     runArguments,
@@ -74,6 +73,7 @@ function createEnvironment(host: ShellHost, isInteractive: boolean): Environment
     foreground: new ForegroundControl(host.terminal, true),
   });
   env.cwd = cwd;
+  env.shopt.expand_aliases = isInteractive;
   return env;
 }
 
@@ -82,12 +82,7 @@ function initialVariables(host: ShellHost, cwd: string): Variables {
   const environment = { ...host.environment, PWD: cwd, SHLVL: String(level) };
   const isValid = (entry: [string, string | undefined]): entry is [string, string] =>
     entry[1] !== undefined && /^[A-Za-z_]\w*$/.test(entry[0]);
-  const variables = Variables.exported(
-    Object.fromEntries(Object.entries(environment).filter(isValid)),
-  );
-  variables.set('OPTIND', '1');
-  variables.set('IFS', ' \t\n');
-  return variables;
+  return Variables.exported(Object.fromEntries(Object.entries(environment).filter(isValid)));
 }
 
 async function runProgramText(env: Environment, parsed: ShellArguments): Promise<number> {
@@ -96,6 +91,7 @@ async function runProgramText(env: Environment, parsed: ShellArguments): Promise
   if (parsed.command !== undefined) return runSource(env, parsed.command);
   if (parsed.script === undefined) return runStandardInput(env);
   const path = resolvePath(env.cwd, parsed.script);
+  env.calls = [{ name: 'main', file: parsed.script }];
   try {
     return await runSource(env, await readTextFile(env.host.files, path));
   } catch (error) {

@@ -29,6 +29,8 @@ const shellSignals: readonly Signal[] = [
   'SIGTERM',
   'SIGHUP',
   'SIGQUIT',
+  'SIGUSR1',
+  'SIGUSR2',
   'SIGTSTP',
   'SIGCONT',
 ];
@@ -45,6 +47,7 @@ export class ProcessShellHost implements ShellHost {
   readonly hostname: string;
   readonly user: string;
   readonly pid: number;
+  readonly parentPid: number;
   readonly stdin: ByteSource;
   readonly stdout: ByteSink;
   readonly stderr: ByteSink;
@@ -66,6 +69,7 @@ export class ProcessShellHost implements ShellHost {
     this.hostname = context.hostname;
     this.user = context.env['USER'] ?? 'learner';
     this.pid = context.pid;
+    this.parentPid = context.start.parentPid;
     this.stdin = context.stdin;
     this.stdout = context.stdout;
     this.stderr = context.stderr.isTerminal ? context.stdout : context.stderr;

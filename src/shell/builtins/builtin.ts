@@ -1,8 +1,9 @@
 import { knownOptions, Options, UsageError } from '../commands/support/tool.ts';
+import { encodeWithBytes, hasRawBytes } from '../language/ansi-escapes.ts';
 import type { Builtin, BuiltinCall } from '../runtime/environment.ts';
 
 export async function print({ env }: BuiltinCall, text: string): Promise<number> {
-  if (text !== '') await env.files.stdout.write(text);
+  if (text !== '') await env.files.stdout.write(hasRawBytes(text) ? encodeWithBytes(text) : text);
   return 0;
 }
 

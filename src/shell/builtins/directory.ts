@@ -3,23 +3,43 @@ import type { BuiltinCall } from '../runtime/environment.ts';
 import { builtin, fail, print } from './builtin.ts';
 
 const cd = builtin('[-L|-P] [dir]\n  -L  -P  -e', async (call, { operands }) => {
-  const { cwd, variables } = call.env;
+  const { variables } = call.env;
   if (1 < operands.length) return fail(call, 'too many arguments');
   const [target] = operands;
   const name = { '-': 'OLDPWD' }[target ?? ''] ?? (target === undefined ? 'HOME' : undefined);
   const path = name === undefined ? target : variables.get(name);
   if (path === undefined) return fail(call, `${name} not set`);
-  const status = path === '' ? 0 : await changeDirectory(call, path);
-  if (status === 0 && target === '-') await print(call, `${resolvePath(cwd, path)}\n`);
+  const listed = await findInCdPath(call, path);
+  const status = path === '' ? 0 : await changeDirectory(call, listed ?? path);
+  if (status === 0 && (target === '-' || listed !== undefined))
+    await print(call, `${call.env.cwd}\n`);
   return status;
 });
+
+async function findInCdPath({ env }: BuiltinCall, target: string): Promise<string | undefined> {
+  const directories = /^(\.{0,2}(\/|$))/.test(target)
+    ? []
+    : (env.variables.get('CDPATH')?.split(':') ?? []);
+  for (const directory of directories) {
+    const path = resolvePath(env.cwd, `${directory || '.'}/${target}`);
+    if ((await env.host.files.stat(path))?.kind === 'directory')
+      return directory === '' ? undefined : path;
+  }
+  return undefined;
+}
 
 async function changeDirectory(call: BuiltinCall, target: string): Promise<number> {
   const { env } = call;
   const path = resolvePath(env.cwd, target);
-  const stat = await env.host.files.stat(path);
-  if (stat === undefined) return fail(call, `${target}: No such file or directory`);
-  if (stat.kind !== 'directory') return fail(call, `${target}: Not a directory`);
+  // The directory before each `..` has to exist, too.
+  const passed = Array.from(target.matchAll(/\/\.\.(?=\/|$)/g), ({ index }) =>
+    target.slice(0, index + 1),
+  );
+  for (const step of [...passed, target]) {
+    const stat = await env.host.files.stat(resolvePath(env.cwd, step));
+    if (stat === undefined) return fail(call, `${target}: No such file or directory`);
+    if (stat.kind !== 'directory') return fail(call, `${target}: Not a directory`);
+  }
   for (const [name, value] of [
     ['OLDPWD', env.cwd],
     ['PWD', path],

@@ -1,21 +1,34 @@
 import { withErrorText } from '../../base/error-text.ts';
 import { readTextFile } from '../../base/file-system.ts';
 import { resolvePath } from '../../base/paths.ts';
-import { FunctionReturn, LoopExit, ShellExit, statusOfReturn } from '../runtime/control-flow.ts';
+import {
+  FunctionReturn,
+  LineAbort,
+  LoopExit,
+  ShellExit,
+  statusOfReturn,
+} from '../runtime/control-flow.ts';
 import type { Builtin, BuiltinCall, Environment } from '../runtime/environment.ts';
 import { evaluate } from '../runtime/parameters.ts';
-import { fail } from './builtin.ts';
+import { builtin, fail } from './builtin.ts';
 
 /** Files that source each other go no deeper than this. */
 const sourceDepthMax = 100;
 
 function leaveLoop(kind: 'break' | 'continue'): Builtin {
-  return (call) => {
+  return async (call) => {
     const { env, args } = call;
     const levels = Number(args[0] ?? 1);
     if (env.loopDepth === 0)
       return fail(call, "only meaningful in a `for', `while', or `until' loop", 0);
-    if (!Number.isInteger(levels)) return fail(call, `${args[0]}: numeric argument required`, 128);
+    if (!Number.isInteger(levels))
+      throw new ShellExit(await fail(call, `${args[0]}: numeric argument required`, 128), {
+        isFailure: true,
+      });
+    if (1 < args.length) {
+      await fail(call, 'too many arguments');
+      throw new LineAbort();
+    }
     if (levels < 1) return fail(call, `${args[0]}: loop count out of range`);
     throw new LoopExit(kind, { levels: Math.min(levels, env.loopDepth) });
   };
@@ -42,17 +55,17 @@ const exit: Builtin = async (call) => {
   throw new ShellExit(await statusArgument(call));
 };
 
-const evaluateText: Builtin = ({ env, args }) => {
-  const text = args.join(' ');
+const evaluateText = builtin('[arg ...]', ({ env }, { operands }) => {
+  const text = operands.join(' ');
   return text.trim() === '' ? 0 : env.session.runSource(env, text, env.line);
-};
+});
 
 const source: Builtin = async (call) => {
   const { env, args } = call;
-  const [name, ...rest] = args;
+  const [name, ...rest] = args[0] === '--' ? args.slice(1) : args;
   if (name === undefined) return fail(call, 'filename argument required', 2);
   if (sourceDepthMax <= env.sourceDepth) return fail(call, `${name}: sourced too deeply`);
-  const { positional, showsLines, messageName, line, sourceDepth } = env;
+  const { positional, showsLines, messageName, line, sourceDepth, calls } = env;
   const text = await readTextFile(env.host.files, await findSource(env, name)).catch(
     withErrorText(async (message) => {
       await env.complain(`${name}: ${message}`);
@@ -62,11 +75,12 @@ const source: Builtin = async (call) => {
   if (text === undefined) return 1;
   if (0 < rest.length) env.positional = rest;
   Object.assign(env, { showsLines: true, messageName: name, sourceDepth: sourceDepth + 1 });
+  env.calls = [{ name: 'source', file: name }, ...calls];
   env.lastStatus = 0;
   try {
     return await env.session.runSource(env, text).catch(statusOfReturn);
   } finally {
-    Object.assign(env, { showsLines, messageName, line, sourceDepth });
+    Object.assign(env, { showsLines, messageName, line, sourceDepth, calls });
     if (0 < rest.length) env.positional = positional;
   }
 };

@@ -1,4 +1,4 @@
-import type { Builtin } from '../runtime/environment.ts';
+import type { Builtin, BuiltinCall } from '../runtime/environment.ts';
 import { quoteSingle } from '../runtime/quoting.ts';
 import { parseSignal, signalNames } from '../runtime/signals.ts';
 import { builtin, fail, print } from './builtin.ts';
@@ -58,22 +58,42 @@ const trap: Builtin = (call) => {
   const [first, ...rest] = args[0] === '--' ? args.slice(1) : args;
   if (first === '-l') return print(call, `${signalNames.join(' ')}\n`);
   if (first === undefined || first === '-p') {
-    const lines = [...env.traps].map(
-      ([name, action]) => `trap -- ${quoteSingle(action)} ${name}\n`,
-    );
+    const wanted = rest.map(trapName);
+    const lines = trapNames.flatMap((name) => {
+      const action = (env.parentTraps ?? env.traps).get(name);
+      const isShown = action !== undefined && (rest.length === 0 || wanted.includes(name));
+      return isShown ? [`trap -- ${quoteSingle(action)} ${name}\n`] : [];
+    });
     return print(call, lines.join(''));
   }
-  const isReset = first === '-' || rest.length === 0;
-  const names = isReset && first !== '-' ? [first] : rest;
-  const action = isReset ? undefined : first;
-  const wrong = names.find((name) => trapName(name) === undefined);
-  for (const name of names) env.setTrap(trapName(name) ?? '', action);
-  return wrong === undefined ? 0 : fail(call, `${wrong}: invalid signal specification`);
+  return setTraps(call, first, rest);
 };
+
+/** `first` is the action, unless it is a signal whose trap is reset. */
+function setTraps(
+  call: BuiltinCall,
+  first: string,
+  rest: readonly string[],
+): number | Promise<number> {
+  const isReset = first === '-' || rest.length === 0 || /^\d+$/.test(first);
+  const names = isReset && first !== '-' ? [first, ...rest] : rest;
+  for (const name of names.flatMap((name) => trapName(name) ?? []))
+    call.env.setTrap(name, isReset ? undefined : first);
+  const isUnsupported = (name: string) => /^(DEBUG|RETURN)$/i.test(name);
+  const isCleared = isReset || first === '';
+  const wrong = names.find((name) => !trapName(name) && !(isCleared && isUnsupported(name)));
+  if (wrong === undefined) return 0;
+  const problem = isUnsupported(wrong)
+    ? 'not supported by this shell'
+    : 'invalid signal specification';
+  return fail(call, `${wrong}: ${problem}`);
+}
+
+const trapNames = ['EXIT', ...signalNames, 'ERR'];
 
 function trapName(name: string): string | undefined {
   const upper = name === '0' ? 'EXIT' : name.toUpperCase();
-  return /^(EXIT|ERR|DEBUG|RETURN)$/.test(upper) ? upper : parseSignal(name);
+  return /^(EXIT|ERR)$/.test(upper) ? upper : parseSignal(name);
 }
 
 export const machineBuiltins = { history, times, trap, ulimit, umask };

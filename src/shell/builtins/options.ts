@@ -1,5 +1,11 @@
-import type { Builtin, BuiltinCall, Environment, ShellOptions } from '../runtime/environment.ts';
-import { builtin, fail, print } from './builtin.ts';
+import type {
+  Builtin,
+  BuiltinCall,
+  Environment,
+  ShellOptions,
+  ShoptOptions,
+} from '../runtime/environment.ts';
+import { builtin, fail, isIdentifier, print } from './builtin.ts';
 import { printVariables } from './declare.ts';
 
 const letters: Readonly<Record<string, keyof ShellOptions>> = {
@@ -11,11 +17,13 @@ const letters: Readonly<Record<string, keyof ShellOptions>> = {
   C: 'noclobber',
   v: 'verbose',
   m: 'monitor',
+  n: 'noexec',
+  E: 'errtrace',
 };
 
 /** Scripts and profiles set these. They change nothing here. */
 const withoutEffect =
-  /^([bhkptBEHPT]|emacs|vi|posix|notify|ignoreeof|braceexpand|histexpand|history|errtrace|functrace|hashall|interactive-comments|physical)$/;
+  /^([bhpBHPT]|emacs|vi|posix|notify|ignoreeof|braceexpand|histexpand|history|functrace|hashall|interactive-comments|physical)$/;
 
 const set: Builtin = (call) => {
   const { env, args } = call;
@@ -33,9 +41,16 @@ const set: Builtin = (call) => {
     const problem = wrong.find((found) => found !== undefined);
     if (problem !== undefined) return fail(call, problem, 2);
   }
-  if (0 < words.length) env.positional = words[0] === '--' ? words.slice(1) : words;
+  setOperands(env, words[0] === '+' ? words.slice(1) : words);
   return 0;
 };
+
+/** Only `--` clears the positional parameters. A single `-` also ends tracing. */
+function setOperands(env: Environment, words: readonly string[]): void {
+  if (words[0] === '-') Object.assign(env.options, { xtrace: false, verbose: false });
+  const operands = /^--?$/.test(words[0] ?? '') ? words.slice(1) : words;
+  if (0 < operands.length || words[0] === '--') env.positional = operands;
+}
 
 /** Turns an option of the shell on or off. Returns false for an option that this shell does not support. */
 function setOption(env: Environment, name: string, isOn: boolean): boolean {
@@ -63,28 +78,43 @@ const shift: Builtin = (call) => {
 
 /** What `shopt` has in bash and this shell always does. */
 const alwaysSet =
-  /^(checkwinsize|cmdhist|expand_aliases|histappend|interactive_comments|progcomp|promptvars|sourcepath)$/;
-const neverSet = /^(autocd|cd\w+|dotglob|extglob|failglob|globstar|histverify|lastpipe|nocase\w+)$/;
+  /^(checkwinsize|cmdhist|histappend|interactive_comments|progcomp|promptvars|sourcepath)$/;
+const neverSet = /^(autocd|cd\w+|extglob|histverify)$/;
 
-const shopt = builtin('[-su] [optname ...]\n  -s  -u  -q  -p', (call, options) => {
-  const { env } = call;
-  const wrong = options.operands.find(
-    (name) => name !== 'nullglob' && (options.has('u') || !alwaysSet.test(name)),
-  );
-  if (wrong !== undefined) {
-    const isKnown = alwaysSet.test(wrong) || neverSet.test(wrong);
-    return fail(
-      call,
-      `${wrong}: ${isKnown ? 'this shell cannot change it' : 'invalid shell option name'}`,
-      // A script with `set -e` goes on after the warning.
-      isKnown ? 0 : 1,
-    );
+const shopt = builtin('[-pqsu] [optname ...]\n  -s  -u  -q  -p', async (call, options) => {
+  const { operands } = options;
+  const isNamed = 0 < operands.length;
+  let status = 0;
+  for (const name of isNamed ? operands : Object.keys(call.env.shopt)) {
+    const isOn = shoptValue(call.env, name);
+    if (isOn === undefined) status = await fail(call, `${name}: invalid shell option name`);
+    else if (isNamed && options.has('s', 'u')) await changeShopt(call, name, options.has('s'));
+    else {
+      if (!options.has('q')) await print(call, describeShopt(name, isOn, options.has('p')));
+      status ||= Number(isNamed && !isOn);
+    }
   }
-  const isNamed = options.operands.includes('nullglob');
-  if (isNamed && options.has('s', 'u')) env.isNullGlob = options.has('s');
-  if (options.has('s', 'u', 'q')) return Number(isNamed && options.has('q') && !env.isNullGlob);
-  return print(call, `nullglob       \t${env.isNullGlob ? 'on' : 'off'}\n`);
+  return status;
 });
+
+/** Returns undefined for a name that is no option. */
+function shoptValue({ shopt }: Environment, name: string): boolean | undefined {
+  if (Object.hasOwn(shopt, name)) return shopt[name as keyof ShoptOptions];
+  return neverSet.test(name) ? false : alwaysSet.test(name) || undefined;
+}
+
+async function changeShopt(call: BuiltinCall, name: string, isOn: boolean): Promise<void> {
+  const { env } = call;
+  if (Object.hasOwn(env.shopt, name)) env.shopt[name as keyof ShoptOptions] = isOn;
+  // Only a warning, so that a script with `set -e` goes on. An extended pattern is a syntax error anyway.
+  else if (isOn !== shoptValue(env, name)) await fail(call, `${name}: this shell cannot change it`);
+}
+
+function describeShopt(name: string, isOn: boolean, isCommand: boolean): string {
+  return isCommand
+    ? `shopt -${isOn ? 's' : 'u'} ${name}\n`
+    : `${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`;
+}
 
 const getopts: Builtin = async (call) => {
   const { env, args } = call;
@@ -94,16 +124,22 @@ const getopts: Builtin = async (call) => {
   const isQuiet = specification.startsWith(':');
   const found = nextOption(env, rest.length === 0 ? env.positional : rest, specification);
   const isError = found.problem !== undefined;
-  const missing = isQuiet && found.problem?.startsWith('option') === true ? ':' : '?';
-  env.variables.set(name, isError || found.isEnd === true ? missing : found.letter);
+  if (isIdentifier(name)) env.variables.set(name, letterOf(found, isQuiet));
   env.variables.set('OPTIND', String(found.index));
   const argument = isError && isQuiet ? found.letter : found.argument;
   if (argument === undefined) env.variables.unset('OPTARG');
   else env.variables.set('OPTARG', argument);
   if (isError && !isQuiet)
     await env.writeError(`${env.name}: ${found.problem} -- ${found.letter}\n`);
+  if (!isIdentifier(name)) return fail(call, `\`${name}': not a valid identifier`);
   return Number(found.isEnd === true);
 };
+
+/** Returns what `getopts` assigns to its variable. */
+function letterOf({ letter, problem, isEnd }: FoundOption, isQuiet: boolean): string {
+  if (isQuiet && problem?.startsWith('option')) return ':';
+  return problem !== undefined || isEnd ? '?' : letter;
+}
 
 interface FoundOption {
   readonly letter: string;
@@ -123,7 +159,8 @@ function nextOption(
   // A program that sets OPTIND starts anew.
   const offset = env.optionOffset.index === index ? env.optionOffset.offset : 1;
   const word = words[index - 1];
-  if (word === undefined || !/^-./.test(word)) return { letter: '?', index, isEnd: true };
+  if (word === undefined || !/^-./.test(word))
+    return { letter: '?', index: Math.min(index, words.length + 1), isEnd: true };
   if (word === '--') return { letter: '?', index: index + 1, isEnd: true };
   const letter = word.charAt(offset);
   const rest = word.slice(offset + 1);

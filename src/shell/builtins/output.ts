@@ -2,30 +2,40 @@ import { formatPrintf } from '../format/printf.ts';
 import { replaceEscapes } from '../language/ansi-escapes.ts';
 import { ConditionReader } from '../language/condition-reader.ts';
 import { literalWord } from '../language/syntax.ts';
+import { placeOf } from '../runtime/assignments.ts';
 import { evaluateConditional, TestError } from '../runtime/conditional.ts';
 import type { Builtin, BuiltinCall } from '../runtime/environment.ts';
-import { fail, isIdentifier, print } from './builtin.ts';
+import { store } from '../runtime/parameters.ts';
+import { fail, print } from './builtin.ts';
 
 const echo: Builtin = (call) => {
   const words = call.args.findIndex((arg) => !/^-[neE]+$/.test(arg));
   const letters = call.args.slice(0, words === -1 ? undefined : words).join('');
   const text = words === -1 ? '' : call.args.slice(words).join(' ');
   const isEscaped = letters.lastIndexOf('E') < letters.lastIndexOf('e');
-  const shown = isEscaped ? replaceEscapes(text, { needsOctalZero: true }) : { text, isCut: false };
+  const shown = isEscaped
+    ? replaceEscapes(text, { octalZero: 'required', hasBytes: true })
+    : { text, isCut: false };
   return print(call, shown.text + (shown.isCut || letters.includes('n') ? '' : '\n'));
 };
 
 const printf: Builtin = async (call) => {
   const { env, args } = call;
   const variable = args[0] === '-v' ? (args[1] ?? '') : undefined;
-  if (variable !== undefined && !isIdentifier(variable))
+  const place = variable === undefined ? undefined : await placeOf(env, variable);
+  if (variable !== undefined && place === undefined)
     return fail(call, `\`${variable}': not a valid identifier`, 2);
   const words = variable === undefined ? args : args.slice(2);
   const [format, ...values] = words[0] === '--' ? words.slice(1) : words;
   if (format === undefined) return fail(call, 'usage: printf [-v var] format [arguments]', 2);
-  const { text, errors } = formatPrintf(format, values, env.host.clock.nowMs());
-  if (variable === undefined) await print(call, text);
-  else env.variables.set(variable, text);
+  const { text, errors } = formatPrintf(
+    format,
+    values,
+    env.host.clock.nowMs(),
+    env.variables.exported()['TZ'],
+  );
+  if (place === undefined) await print(call, text);
+  else store(env, place, text);
   for (const error of errors) await fail(call, error);
   return Number(0 < errors.length);
 };

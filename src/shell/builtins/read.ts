@@ -14,6 +14,8 @@ const read = builtin(
     const names = options.operands;
     const bad = [...options.values('a'), ...names].find((name) => !isIdentifier(name));
     if (bad !== undefined) return fail(call, `\`${bad}': not a valid identifier`);
+    const count = options.value('n') ?? options.value('N') ?? '0';
+    if (!/^\d+$/.test(count)) return fail(call, `${count}: invalid number`);
     const source = env.files.get(options.number('u', 0))?.source;
     if (source === undefined)
       return fail(call, `${options.value('u')}: invalid file descriptor: Bad file descriptor`);
@@ -94,7 +96,9 @@ function splitLine(
     'y',
   );
   const words: string[] = [];
-  let rest = line.replace(new RegExp(`^${blanks}`), '').replace(new RegExp(`${blanks}$`), '');
+  let rest = line
+    .replace(new RegExp(`^${blanks}`), '')
+    .replace(new RegExp(`${isRaw ? '' : '(?<!(?<!\\\\)\\\\)'}${blanks}$`), '');
   while (rest !== '' && words.length < countMax - 1) {
     word.lastIndex = 0;
     const [all = '', text = ''] = word.exec(rest) ?? [];

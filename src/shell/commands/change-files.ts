@@ -81,7 +81,7 @@ Change the mode of each FILE to MODE, such as 755 or u+x.
     if (attributes === undefined) throw new ToolError('this machine keeps no modes');
     const change = async (name: string) => {
       const stat = await statOf(ctx, name);
-      const changed = changeMode(mode, stat.mode & 0o777) ?? stat.mode;
+      const changed = changeMode(mode, stat.mode & 0o7777) ?? stat.mode;
       await attributes.setMode(pathOf(ctx, name), changed);
       if (options.has('v'))
         await print(ctx, `mode of '${name}' changed to ${changed.toString(8).padStart(4, '0')}\n`);

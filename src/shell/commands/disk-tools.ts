@@ -99,7 +99,7 @@ Change: %y`;
         s: String(apparentBytes(found)),
         y: formatDate(timeFormat, found.modifiedAtMs),
         Y: String(Math.floor(found.modifiedAtMs / 1000)),
-        a: (found.mode & 0o777).toString(8),
+        a: (found.mode & 0o7777).toString(8),
         A: modeText(found),
         F: kindText(found),
         U: user,

@@ -92,14 +92,31 @@ function numbers(type: string): (row: Uint8Array) => string {
   };
 }
 
+/** Shows a row in several formats, and pads the narrower ones so that each byte keeps its column. */
+function aligned(formats: readonly ((row: Uint8Array) => string)[], row: Uint8Array): string[] {
+  const widthOf = (show: (row: Uint8Array) => string) => show(new Uint8Array(16)).length;
+  const widest = Math.max(...formats.map(widthOf));
+  return formats.map((show) => {
+    const cells = show(new Uint8Array(16)).match(/ +\S+/g)?.length ?? 1;
+    return show(row).replace(
+      / +\S+/g,
+      (cell) => ' '.repeat((widest - widthOf(show)) / cells) + cell,
+    );
+  });
+}
+
 export const od = tool(
   `[OPTION]... [FILE]...
-Show bytes in one format. TYPE is c, or x, o, u or d with a size in bytes. RADIX is d, o, x or n.
+Show bytes in each given format. TYPE is c, or x, o, u or d with a size in bytes. RADIX is d, o, x or n.
   -t TYPE  -b  -c  -x  -A RADIX  -N BYTES  -v`,
   (ctx, options) => {
-    const type =
-      options.value('t') ?? { b: 'o1', c: 'c', x: 'x2' }[options.last('b', 'c', 'x') ?? ''] ?? 'o2';
-    const show = type === 'c' ? characters : numbers(type);
+    const short = Object.entries({ b: 'o1', c: 'c', x: 'x2' }).flatMap(([id, type]) =>
+      options.has(id) ? [type] : [],
+    );
+    const types = [...options.values('t'), ...short];
+    const formats = (types.length === 0 ? ['o2'] : types).map((type) =>
+      type === 'c' ? characters : numbers(type),
+    );
     const base = options.value('A') ?? 'o';
     const address = (offset: number) =>
       base === 'n' ? '' : digits(offset, { d: 10, x: 16 }[base] ?? 8, base === 'x' ? 6 : 7);
@@ -107,7 +124,8 @@ Show bytes in one format. TYPE is c, or x, o, u or d with a size in bytes. RADIX
       bytesMax: options.number('N', Number.POSITIVE_INFINITY),
       rowBytes: 16,
       squeezes: !options.has('v'),
-      row: (bytes, offset) => address(offset) + show(bytes),
+      row: (bytes, offset) =>
+        address(offset) + aligned(formats, bytes).join(`\n${' '.repeat(address(offset).length)}`),
       end: (size) => (base === 'n' ? '' : `${address(size)}\n`),
     });
   },

@@ -1,7 +1,7 @@
 import { baseName, directoryName } from '../../base/paths.ts';
 import { sleep as pause } from '../../base/scheduler.ts';
 import type { Command, CommandContext } from '../command.ts';
-import { formatDate } from '../format/date-format.ts';
+import { formatDate, zoneOffsetMs } from '../format/date-format.ts';
 import { formatDirective, formatPrintf } from '../format/printf.ts';
 import { replaceEscapes } from '../language/ansi-escapes.ts';
 import { LineWriter } from '../streams.ts';
@@ -68,18 +68,22 @@ export const sleep = tool(
 export const date = tool(
   `[OPTION]... [+FORMAT]
 Display the time in the given FORMAT. STRING is a time such as @1700000000 or '1 hour ago'.
-  -d, --date=STRING  -r, --reference=FILE  -u, --utc  -I, --iso-8601  -R, --rfc-email
+  -d, --date=STRING  -r, --reference=FILE  -u, --utc  -I, --iso-8601[=FMT]  -R, --rfc-email
 Accepted without effect:  -s STRING`,
   async (ctx, options) => {
     const nowMs = ctx.host.clock.nowMs();
     const [written, reference] = [options.value('d'), options.value('r')];
     const fileMs = reference === undefined ? nowMs : (await statOf(ctx, reference)).modifiedAtMs;
-    const atMs = written === undefined ? fileMs : parseDate(written, nowMs);
+    const zone = options.has('u') ? undefined : ctx.env['TZ'];
+    const atMs =
+      written === undefined ? fileMs : parseDate(written, nowMs, zoneOffsetMs(zone, nowMs));
     if (atMs === undefined) throw new ToolError(`invalid date ‘${written}’`);
     const mail = options.has('R') ? '%a, %d %b %Y %H:%M:%S %z' : '%a %b %e %H:%M:%S %Z %Y';
-    const [format = options.has('I') ? '+%Y-%m-%d' : `+${mail}`] = options.operands;
+    const time =
+      { h: 'T%H%:z', m: 'T%R%:z', s: 'T%T%:z' }[options.value('I')?.charAt(0) ?? ''] ?? '';
+    const [format = options.has('I') ? `+%F${time}` : `+${mail}`] = options.operands;
     if (!format.startsWith('+')) throw new ToolError(`invalid date ‘${format}’`);
-    return print(ctx, `${formatDate(format.slice(1), atMs)}\n`);
+    return print(ctx, `${formatDate(format.slice(1), atMs, zone)}\n`);
   },
 );
 
@@ -107,7 +111,8 @@ Set each NAME to VALUE in the environment and run COMMAND.
     const [name] = argv;
     if (name === undefined)
       return printEach(ctx, Object.entries(variables), (pair) => pair.join('='));
-    if ((await ctx.which(name)) !== undefined) return ctx.run(argv, { env: variables });
+    if (ctx.isBuiltin(name) || (await ctx.which(name)) !== undefined)
+      return ctx.run(argv, { env: variables });
     throw new ToolError(`‘${name}’: No such file or directory`, 127);
   },
   { stopsAtOperand: true, errorStatus: 125 },

@@ -60,25 +60,51 @@ const parts: Readonly<Record<string, Part>> = {
   X: (_, atMs) => formatDate('%H:%M:%S', atMs),
   y: (date) => two(date.getUTCFullYear() % 100),
   Y: (date) => String(date.getUTCFullYear()),
-  z: () => '+0000',
-  Z: () => 'UTC',
 };
 
-/** Formats a moment as `date +format` does. Simplified: a lab machine's time zone is UTC. */
-export function formatDate(format: string, atMs: number): string {
+/** Returns how far a zone such as `Asia/Shanghai` is ahead of UTC. An unknown zone is UTC, as in the C library. */
+export function zoneOffsetMs(timeZone: string | undefined, atMs: number): number {
+  if (timeZone === undefined) return 0;
+  // POSIX counts westwards: `CST-8` is ahead of UTC.
+  const [, hours] = /^[A-Z]{3,}([-+]?\d+)$/.exec(timeZone) ?? [];
+  if (hours !== undefined) return -Number(hours) * 3_600_000;
+  try {
+    const local = new Date(atMs).toLocaleString('sv', { timeZone });
+    return Date.parse(`${local.replace(' ', 'T')}Z`) - Math.floor(atMs / 1000) * 1000;
+  } catch {
+    return 0;
+  }
+}
+
+/** Formats a moment as `date +format` does. Simplified: a zone's name is its offset, such as `+08`. */
+export function formatDate(format: string, momentMs: number, timeZone?: string): string {
+  const offsetMs = zoneOffsetMs(timeZone, momentMs);
+  const atMs = momentMs + offsetMs;
   const date = new Date(atMs);
   return format.replace(
     /%([-0_^#]?)(\d*):?([a-zA-Z%])/g,
     (all, flag: string, width: string, letter: string) => {
+      if (/z/i.test(letter)) return zoneText(all, offsetMs);
       const part = Object.hasOwn(parts, letter) ? parts[letter] : undefined;
       if (part === undefined) return all;
-      const text = part(date, atMs);
-      if (letter === 'N' && width !== '') return text.slice(0, Number(width));
-      if (flag === '-') return text.replace(/^[ 0]+(?=\d)/, '');
-      if (flag === '_') return text.replace(/^0+(?=\d)/, (zeros) => ' '.repeat(zeros.length));
-      return flag === '^' ? text.toUpperCase() : text;
+      const text = part(date, letter === 's' ? momentMs : atMs);
+      return letter === 'N' && width !== '' ? text.slice(0, Number(width)) : withFlag(text, flag);
     },
   );
+}
+
+/** `%z`, `%:z` and `%Z`. */
+function zoneText(directive: string, offsetMs: number): string {
+  const sign = offsetMs < 0 ? '-' : '+';
+  const offset = sign + new Date(Math.abs(offsetMs)).toISOString().slice(11, 16);
+  if (directive.endsWith('Z')) return offsetMs === 0 ? 'UTC' : offset.replace(/:(00)?/, '');
+  return directive.includes(':') ? offset : offset.replace(':', '');
+}
+
+function withFlag(text: string, flag: string): string {
+  if (flag === '-') return text.replace(/^[ 0]+(?=\d)/, '');
+  if (flag === '_') return text.replace(/^0+(?=\d)/, (zeros) => ' '.repeat(zeros.length));
+  return flag === '^' ? text.toUpperCase() : text;
 }
 
 function dayOfYear(date: Date): number {

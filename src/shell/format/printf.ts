@@ -38,9 +38,7 @@ export function formatDirective(directive: Directive, value: string | number | b
   const size = Math.min(Math.abs(directive.width), widthMax);
   const isInteger = /^[diouxX]$/.test(conversion);
   const isFloat = /^[eEfFgG]$/.test(conversion);
-  let body = isFloat ? formatFloat(Number(value), conversion, precision ?? 6) : String(value);
-  if (isInteger) body = formatInteger(BigInt(value), directive);
-  else if (!isFloat) body = body.slice(0, precision);
+  let body = convertValue(directive, value);
   const isSigned = isFloat || /^[di]$/.test(conversion);
   const sign = flags.includes('+') ? '+' : flags.replace(/[^ ]/g, '').slice(0, 1);
   if (isSigned && !body.startsWith('-')) body = sign + body;
@@ -49,6 +47,24 @@ export function formatDirective(directive: Directive, value: string | number | b
   if (!hasZeros) return body.padStart(size);
   const head = /^[-+ ]?/.exec(body)?.[0] ?? '';
   return head + body.slice(head.length).padStart(size - head.length, '0');
+}
+
+/** Returns a value's text without its padding. */
+function convertValue(directive: Directive, value: string | number | bigint): string {
+  const { flags, precision, conversion } = directive;
+  if (/^[diouxX]$/.test(conversion)) return formatInteger(BigInt(value), directive);
+  if (!/^[eEfFgG]$/.test(conversion)) return String(value).slice(0, precision);
+  const text = formatFloat(Number(value), conversion, precision ?? 6);
+  if (!flags.includes('#')) return text;
+  return withPoint(text, /g/i.test(conversion) ? (precision ?? 6) : 0);
+}
+
+/** The flag `#`: keeps the decimal point, and zeros up to `significant` digits. */
+function withPoint(text: string, significant: number): string {
+  return text.replace(/[\d.]+/, (digits) => {
+    const count = digits.replace('.', '').replace(/^0+(?=\d)/, '').length;
+    return `${digits}${digits.includes('.') ? '' : '.'}${'0'.repeat(Math.max(0, significant - count))}`;
+  });
 }
 
 function formatInteger(value: bigint, { flags, precision = 0, conversion }: Directive): string {
@@ -75,7 +91,7 @@ export function formatFloat(value: number, conversion: string, precision: number
 function formatFinite(value: number, conversion: string, places: number): string {
   const exponential = (digits: number) =>
     value.toExponential(digits).replace(/e([-+])(\d)$/, 'e$10$2');
-  if (conversion === 'f') return value.toFixed(places);
+  if (conversion === 'f') return toFixed(value, places);
   if (conversion === 'e') return exponential(places);
   const significant = places === 0 ? 1 : places;
   const exponent = value === 0 ? 0 : Number(value.toExponential(significant - 1).split('e')[1]);
@@ -84,6 +100,16 @@ function formatFinite(value: number, conversion: string, places: number): string
   }
   const text = value.toFixed(Math.max(0, significant - 1 - exponent));
   return text.includes('.') ? text.replace(/\.?0+$/, '') : text;
+}
+
+/** As `toFixed`, but an exact tie goes to the even digit, as in C: 2.5 gives 2. */
+function toFixed(value: number, places: number): string {
+  if (1e21 <= Math.abs(value))
+    return `${BigInt(value)}${places === 0 ? '' : '.'}${'0'.repeat(places)}`;
+  const exact = value.toFixed(100);
+  const end = exact.indexOf('.') + 1 + places;
+  const kept = exact.slice(0, end).replace(/\.$/, '');
+  return /^50*$/.test(exact.slice(end)) && /[02468]$/.test(kept) ? kept : value.toFixed(places);
 }
 
 export interface PrintfResult {
@@ -97,8 +123,9 @@ export function formatPrintf(
   format: string,
   values: readonly string[],
   nowMs: number,
+  timeZone?: string,
 ): PrintfResult {
-  const formatter = new Formatter(values, nowMs);
+  const formatter = new Formatter(values, nowMs, timeZone);
   for (let used = -1; used < formatter.used && !formatter.isCut; ) {
     used = formatter.used;
     formatter.run(format);
@@ -116,8 +143,10 @@ class Formatter {
   readonly errors: string[] = [];
   readonly #values: readonly string[];
   readonly #nowMs: number;
+  readonly #timeZone: string | undefined;
 
-  constructor(values: readonly string[], nowMs: number) {
+  constructor(values: readonly string[], nowMs: number, timeZone: string | undefined) {
+    this.#timeZone = timeZone;
     this.#values = values;
     this.#nowMs = nowMs;
   }
@@ -127,7 +156,7 @@ class Formatter {
     for (const piece of format.split(/(%%|%[^a-zA-Z(%]*(?:\([^)]*\))?[hlLjzt]*[a-zA-Z]?)/)) {
       if (this.isCut) return;
       const isDirective = piece.startsWith('%');
-      const literal = isDirective ? undefined : replaceEscapes(piece);
+      const literal = isDirective ? undefined : replaceEscapes(piece, { hasBytes: true });
       this.text += literal?.text ?? this.#replace(piece);
       this.isCut ||= literal?.isCut === true;
     }
@@ -140,7 +169,8 @@ class Formatter {
       (directive, written) => {
         const { conversion } = directive;
         if (conversion.endsWith('T')) return formatDirective(directive, this.#date(conversion));
-        if (/^[diouxX]$/.test(conversion)) return formatDirective(directive, this.#integer());
+        if (/^[diouxX]$/.test(conversion))
+          return formatDirective(directive, this.#integer(conversion));
         if (/^[eEfFgG]$/.test(conversion))
           return formatDirective(directive, this.#number(this.#take()));
         if (/^[sbqc]$/.test(conversion)) return formatDirective(directive, this.#word(conversion));
@@ -160,7 +190,7 @@ class Formatter {
     if (conversion === 'q') return quoteBackslash(value);
     if (conversion === 'c') return [...value][0] ?? '';
     if (conversion === 's') return value;
-    const replaced = replaceEscapes(value, { needsOctalZero: true });
+    const replaced = replaceEscapes(value, { octalZero: 'optional', hasBytes: true });
     this.isCut ||= replaced.isCut;
     return replaced.text;
   }
@@ -169,15 +199,19 @@ class Formatter {
     const value = this.#take();
     const isNow = value === '' || value === '-1' || value === '-2';
     const atMs = isNow ? this.#nowMs : this.#number(value) * 1000;
-    return formatDate(conversion.slice(1, -2) || '%X', atMs);
+    return formatDate(conversion.slice(1, -2) || '%X', atMs, this.#timeZone);
   }
 
-  #integer(): bigint {
+  /** As C's `strtol` does, returns the nearest limit for a number beyond 64 bits. */
+  #integer(conversion: string): bigint {
     const text = this.#take();
     if (/^["']/.test(text)) return BigInt(text.codePointAt(1) ?? 0);
     const [all = '', sign, digits = '0'] = /^\s*([-+]?)(0[xX][0-9a-fA-F]+|\d+)/.exec(text) ?? [];
-    if (all.length < text.trimEnd().length) this.errors.push(`${text}: invalid number`);
+    if (all.length < text.length) this.errors.push(`${text}: invalid number`);
     const value = BigInt(/^0[0-7]+$/.test(digits) ? `0o${digits.slice(1)}` : digits);
+    const isSigned = /[di]/.test(conversion);
+    const limit = isSigned ? 2n ** 63n - (sign === '-' ? 0n : 1n) : 2n ** 64n - 1n;
+    if (limit < value) return isSigned && sign === '-' ? -limit : limit;
     return sign === '-' ? -value : value;
   }
 

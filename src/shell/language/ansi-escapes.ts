@@ -14,8 +14,10 @@ const simple: Readonly<Record<string, string>> = {
 export interface UnescapeOptions {
   /** `\'`, `\"` and `\?` lose their backslash, as in `$'…'`. */
   readonly hasQuotes?: boolean;
-  /** Octal needs a leading zero (`\0nnn`), as in `echo -e` and `%b`. */
-  readonly needsOctalZero?: boolean;
+  /** Octal begins with a zero that does not count (`\0nnn`): always in `echo -e`, or at will in `%b`. */
+  readonly octalZero?: 'required' | 'optional';
+  /** `\xe4\xb8\xad` are bytes of UTF-8, not three characters. See `encodeWithBytes`. */
+  readonly hasBytes?: boolean;
 }
 
 export interface Unescaped {
@@ -36,16 +38,44 @@ export function replaceEscapes(text: string, options: UnescapeOptions = {}): Une
       const [byte, short, long, octal, letter = ''] = groups;
       const code = Number.parseInt(byte ?? short ?? long ?? '', 16);
       if (octal !== undefined) return replaceOctal(octal, options) ?? all;
+      if (byte !== undefined) return fromByte(code, options);
       if (!Number.isNaN(code)) return code <= 0x10ffff ? String.fromCodePoint(code) : '';
       const isQuote = options.hasQuotes === true && /['"?]/.test(letter);
       return simple[letter] ?? (isQuote ? letter : all);
     });
-  return { text: replaced, isCut: cut !== -1 };
+  const joined = replaced.replace(rawBytes, (bytes) => {
+    const decoded = new TextDecoder().decode(encodeWithBytes(bytes));
+    return decoded.includes('\ufffd') ? bytes : decoded;
+  });
+  return { text: joined, isCut: cut !== -1 };
 }
 
-function replaceOctal(octal: string, { needsOctalZero = false }: UnescapeOptions) {
-  if (needsOctalZero && !octal.startsWith('0')) return undefined;
-  const digits = octal.slice(0, needsOctalZero ? 4 : 3);
-  const character = String.fromCharCode(Number.parseInt(digits, 8) & 0xff);
-  return character + octal.slice(digits.length);
+function replaceOctal(octal: string, options: UnescapeOptions) {
+  const hasZero = options.octalZero !== undefined && octal.startsWith('0');
+  if (options.octalZero === 'required' && !hasZero) return undefined;
+  const digits = octal.slice(0, hasZero ? 4 : 3);
+  return fromByte(Number.parseInt(digits, 8) & 0xff, options) + octal.slice(digits.length);
+}
+
+/** Text holds a byte that is no UTF-8 as a lone surrogate, as Python's `surrogateescape` does. */
+const rawBytes = /([\udc80-\udcff]+)/gu;
+
+function fromByte(byte: number, { hasBytes = false }: UnescapeOptions): string {
+  return String.fromCharCode(hasBytes && 0x80 <= byte ? 0xdc00 + byte : byte);
+}
+
+export function hasRawBytes(text: string): boolean {
+  return text.search(rawBytes) !== -1;
+}
+
+/** Encodes text as UTF-8, with the bytes that escapes such as `\xff` have put into it. */
+export function encodeWithBytes(text: string): Uint8Array {
+  const bytes = text
+    .split(rawBytes)
+    .flatMap((piece, index) =>
+      index % 2 === 0
+        ? [...new TextEncoder().encode(piece)]
+        : Array.from(piece, (byte) => byte.charCodeAt(0) & 0xff),
+    );
+  return Uint8Array.from(bytes);
 }

@@ -1,7 +1,9 @@
 /** Variables as arithmetic sees them. */
 export interface ArithmeticVariables {
-  get(name: string, index: bigint | undefined): string;
-  set(name: string, index: bigint | undefined, value: string): void;
+  /** Returns the index or key that the text between the brackets of `name[…]` stands for. */
+  keyOf(name: string, subscript: string, evaluate: (text: string) => bigint): number | string;
+  get(name: string, key: number | string | undefined): string;
+  set(name: string, key: number | string | undefined, value: string): void;
 }
 
 /** The expression is wrong. The message is bash's after `bash: `. */
@@ -63,7 +65,7 @@ const computations: Readonly<Record<string, (left: bigint, right: bigint) => big
 
 interface Place {
   readonly name: string;
-  readonly index: bigint | undefined;
+  readonly index: number | string | undefined;
 }
 
 class Evaluator {
@@ -184,12 +186,8 @@ class Evaluator {
   /** Reads a variable and an operator that increments or assigns it. */
   #variable(prefix: string | undefined): bigint {
     const name = this.#token;
+    const index = this.#subscript(name);
     this.#advance();
-    let index: bigint | undefined;
-    if (this.#take('[')) {
-      index = this.#comma();
-      this.#expect(']', "syntax error: `]' expected");
-    }
     const place = { name, index };
     if (prefix !== undefined) return this.#assign(place, this.#load(place) + step(prefix));
     const suffix = this.#take('++', '--');
@@ -204,6 +202,21 @@ class Evaluator {
     const right = this.#ternary();
     if (operator === '') return this.#assign(place, right);
     return this.#assign(place, this.#compute(operator, this.#load(place), right));
+  }
+
+  /** Reads the brackets after a name as text, because the key of an associative array is no expression. */
+  #subscript(name: string): number | string | undefined {
+    const start = this.#position;
+    if (this.#source.charAt(start) !== '[') return undefined;
+    for (let depth = 0; this.#position === start || 0 < depth; ) {
+      const character = this.#source.charAt(this.#position++);
+      if (character === '')
+        throw this.#fail('bad array subscript', name + this.#source.slice(start));
+      depth += Number(character === '[') - Number(character === ']');
+    }
+    if (0 < this.#skipping) return 0;
+    const evaluate = (text: string) => evaluateArithmetic(text, this.#variables, this.#depth + 1);
+    return this.#variables.keyOf(name, this.#source.slice(start + 1, this.#position - 1), evaluate);
   }
 
   #load(place: Place): bigint {
@@ -237,13 +250,17 @@ function power(base: bigint, exponent: bigint): bigint {
   return result;
 }
 
+const allDigits = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
+
 /** Reads decimal, 0x hexadecimal, 0 octal and base#digits; undefined for other text. */
 function parseInteger(text: string): bigint | undefined {
   if (/^(-?[1-9]\d*|0|0[xX][0-9a-fA-F]+)$/.test(text)) return BigInt.asIntN(64, BigInt(text));
-  const [, base = '8', digits] = /^(?:0(?=[0-7])|(\d+)#)(\w+)$/.exec(text) ?? [];
+  const [, base = '8', digits] = /^(?:0(?=[0-7])|([1-9]\d*)#)([\w@]+)$/.exec(text) ?? [];
   const radix = Number(base);
-  const values = Array.from(digits ?? '', (digit) => Number.parseInt(digit, 36));
-  if (digits === undefined || radix < 2 || 36 < radix || !values.every((value) => value < radix))
+  const values = Array.from(digits ?? '', (digit) =>
+    allDigits.indexOf(radix <= 36 ? digit.toLowerCase() : digit),
+  );
+  if (digits === undefined || radix < 2 || 64 < radix || !values.every((value) => value < radix))
     return undefined;
   return BigInt.asIntN(
     64,

@@ -16,10 +16,21 @@ export function expandBraces(word: Word): readonly Word[] {
 }
 
 function toWord(expanded: string, { parts: before, text }: Word): Word {
-  const parts = expanded.split(/\0(\d+)\0/).flatMap((piece, index): WordPart[] => {
+  const parts: WordPart[] = [];
+  for (const [index, piece] of expanded.split(/\0(\d+)\0/).entries()) {
     const part = index % 2 === 1 ? before[Number(piece)] : undefined;
-    if (part !== undefined) return [part];
-    return piece === '' ? [] : [{ kind: 'literal', text: piece, isQuoted: false }];
-  });
+    const rest = part === undefined ? extendName(parts, piece) : '';
+    if (part !== undefined) parts.push(part);
+    else if (rest !== '') parts.push({ kind: 'literal', text: rest, isQuoted: false });
+  }
   return { parts, text };
+}
+
+/** bash expands braces as text, so `$a{1,2}` is `$a1 $a2`. Returns what does not join the last part's name. */
+function extendName(parts: WordPart[], text: string): string {
+  const last = parts.at(-1);
+  if (last?.kind !== 'parameter' || last.isQuoted || !last.parameter.isBare) return text;
+  const [more = ''] = (/^[A-Za-z_]/.test(last.parameter.name) && /^\w+/.exec(text)) || [];
+  parts.splice(-1, 1, { ...last, parameter: { name: last.parameter.name + more } });
+  return text.slice(more.length);
 }

@@ -4,6 +4,8 @@ import type { Conditional, Word } from './syntax.ts';
 export interface ConditionItem {
   readonly text: string | undefined;
   readonly word: Word;
+  /** `&&`, `<` and the like inside `[[ ]]`, which cannot be operands. */
+  readonly isOperator?: boolean;
 }
 
 const unaryOperators = /^-[abcdefghknoprstuvwxzGLNOS]$/;
@@ -50,7 +52,7 @@ export class ConditionReader {
 
   #word(): Word {
     const item = this.#items[this.#at++];
-    if (item === undefined) throw this.#fail('argument expected');
+    if (item === undefined || item.isOperator === true) throw this.#fail('argument expected');
     return item.word;
   }
 
@@ -68,7 +70,9 @@ export class ConditionReader {
     const isBinary = binaryOperators.test(this.#text(1)) && this.#items[this.#at + 2] !== undefined;
     if (isBinary) {
       const left = this.#word();
-      return { kind: 'binary', operator: this.#word().text, left, right: this.#word() };
+      const operator = this.#text();
+      this.#at++;
+      return { kind: 'binary', operator, left, right: this.#word() };
     }
     const isLast = this.#at === this.#items.length - 1;
     if (!isLast && this.#take('!')) return { kind: 'not', operand: this.#not() };
@@ -78,7 +82,9 @@ export class ConditionReader {
       return inner;
     }
     const word = this.#word();
-    const isTest = !isLast && unaryOperators.test(word.text) && !this.#isEnd();
+    // Only `[` takes an operator without an operand as a word.
+    const hasOperand = this.#and === '&&' || (!isLast && !this.#isEnd());
+    const isTest = unaryOperators.test(word.text) && hasOperand;
     if (isTest) return { kind: 'unary', operator: word.text, operand: this.#word() };
     return { kind: 'unary', operator: '-n', operand: word };
   }

@@ -12,10 +12,15 @@ import {
   ShellSyntaxError,
   type Word,
 } from './syntax.ts';
-import { readArithmetic, readOperand, readRegexWord, readWord } from './word-reader.ts';
+import {
+  readArithmetic,
+  readElementAssignment,
+  readRegexWord,
+  readSubscript,
+} from './word-reader.ts';
 
 export interface ParserOptions {
-  readonly aliases?: ReadonlyMap<string, string> | undefined;
+  readonly aliases?: Pick<ReadonlyMap<string, string>, 'get'> | undefined;
   readonly firstLine?: number;
   /** A here-document ends with the text if its delimiter does not come. */
   readonly endsDocuments?: boolean;
@@ -29,7 +34,7 @@ const closers = /^(then|elif|else|fi|do|done|esac|\})$/;
  * Throws ShellSyntaxError and nothing else.
  */
 export class Parser extends SourceReader {
-  readonly #aliases: ReadonlyMap<string, string> | undefined;
+  readonly #aliases: ParserOptions['aliases'];
   /** Aliases in expansion, with the position in the source where each ends. */
   readonly #activeAliases = new Map<string, number>();
 
@@ -84,7 +89,9 @@ export class Parser extends SourceReader {
     const text = this.cursor.source.slice(start, this.cursor.position).trim();
     const end = this.takeOperator(';', '&');
     const isClosed = end !== undefined || this.cursor.isAtEnd || /^[\n)]$/.test(this.cursor.peek());
-    if (!isClosed && !this.operator().startsWith(';')) throw this.unexpected();
+    // A compound command needs no separator before a reserved word: `if { a; } then`.
+    const isBeforeEnd = this.operator().startsWith(';') || closers.test(this.reserved());
+    if (!isClosed && !isBeforeEnd) throw this.unexpected();
     return { command, isBackground: end === '&', text };
   }
 
@@ -145,7 +152,8 @@ export class Parser extends SourceReader {
     if (cursor.startsWith('((')) {
       cursor.take(2);
       const expression = readArithmetic(cursor);
-      if (cursor.match(/\)\)/y) !== undefined) return { kind: 'arithmetic', expression };
+      if (cursor.match(/\)\)/y) !== undefined)
+        return { kind: 'arithmetic', expression, line: cursor.line };
       cursor.position = start;
     }
     cursor.take();
@@ -156,6 +164,8 @@ export class Parser extends SourceReader {
 
   #compound(word: string): Command | undefined {
     if (closers.test(word)) throw this.unexpected();
+    if (word === 'select' || word === 'coproc')
+      throw this.cursor.fail(`${word}: not supported by this shell`);
     if (!/^(if|for|while|until|case|function|\{|\[\[)$/.test(word)) return undefined;
     this.cursor.take(word.length);
     if (word === 'if') return this.#if();
@@ -196,8 +206,6 @@ export class Parser extends SourceReader {
   #for(): Command {
     if (this.operator() === '(') return this.#forArithmetic();
     const variable = this.expectWord().text;
-    if (!/^[A-Za-z_]\w*$/.test(variable))
-      throw this.cursor.fail(`\`${variable}': not a valid identifier`);
     this.skipNewlines();
     const words: Word[] = [];
     const hasWords = this.takeReserved('in') !== undefined;
@@ -209,6 +217,7 @@ export class Parser extends SourceReader {
 
   #forArithmetic(): Command {
     const { cursor } = this;
+    const { line } = cursor;
     if (cursor.match(/\(\(/y) === undefined) throw this.unexpected();
     const [start, condition] = [0, 1].map(() => {
       const part = readArithmetic(cursor, ';)');
@@ -228,6 +237,7 @@ export class Parser extends SourceReader {
       condition: condition ?? empty,
       step,
       body,
+      line,
     };
   }
 
@@ -252,23 +262,28 @@ export class Parser extends SourceReader {
   #function(name: string): Command {
     if (this.takeOperator('(') !== undefined) this.expectOperator(')');
     this.skipNewlines();
-    return { kind: 'function', name, body: this.command() };
+    const start = this.cursor.position;
+    const body = this.command();
+    const text = this.cursor.source.slice(start, this.cursor.position).trim();
+    return { kind: 'function', name, body, text };
   }
 
   #conditional(): Command {
     const items: ConditionItem[] = [];
+    const { line } = this.cursor;
     for (this.skipNewlines(); this.takeReserved(']]') === undefined; this.skipNewlines()) {
       const isRegex = items.at(-1)?.text === '=~';
       const operator = isRegex ? undefined : this.takeOperator('&&', '||', '(', ')', '<', '>');
       const word = isRegex
         ? readRegexWord(this.cursor)
         : operator === undefined && this.expectWord();
-      if (word === false) items.push({ text: operator, word: literalWord(operator ?? '') });
+      if (word === false)
+        items.push({ text: operator, word: literalWord(operator ?? ''), isOperator: true });
       else items.push({ text: isRegex ? undefined : plainText(word), word });
     }
     const fail = () => this.cursor.fail('syntax error in conditional expression');
     const reader = new ConditionReader(items, { and: '&&', or: '||' }, fail);
-    return { kind: 'conditional', expression: this.cursor.nested(() => reader.read()) };
+    return { kind: 'conditional', expression: this.cursor.nested(() => reader.read()), line };
   }
 
   /** `NAME=value … word … > file`, or the definition of a function by `name()`. */
@@ -276,43 +291,54 @@ export class Parser extends SourceReader {
     const assignments: Assignment[] = [];
     const words: Word[] = [];
     const redirections: Redirection[] = [];
-    let line = 0;
-    for (;;) {
-      if (words.length === 0) this.#expandAlias();
-      if (this.takeRedirection(redirections)) continue;
-      line ||= this.cursor.line;
-      const word = this.takeWord();
-      if (word === undefined) break;
-      const assignment = words.length === 0 ? this.#assignment(word) : undefined;
-      if (assignment !== undefined) assignments.push(assignment);
-      else if (words.push(word) === 1 && this.operator() === '(') return this.#function(word.text);
+    const { name, line } = this.#prefix(assignments, redirections);
+    if (name !== undefined && this.operator() === '(') return this.#function(name.text);
+    for (let word = name; word !== undefined; word = this.takeWord()) {
+      words.push(word);
+      while (this.takeRedirection(redirections));
     }
     if (words.length + assignments.length + redirections.length === 0) throw this.unexpected();
     return { kind: 'simple', assignments, words, redirections, line };
   }
 
-  /** Returns the assignment that a word is, if it is one: `x=1`, `x+=1`, `x[2]=1`. */
+  /** Takes the assignments and redirections before a command's name, and the name. */
+  #prefix(assignments: Assignment[], redirections: Redirection[]): { name?: Word; line: number } {
+    for (let line = 0; ; ) {
+      this.#expandAlias();
+      if (this.takeRedirection(redirections)) continue;
+      line ||= this.cursor.line;
+      if (this.#takeElementAssignment(assignments)) continue;
+      const name = this.takeWord();
+      if (name === undefined) return { line };
+      const assignment = this.#assignment(name);
+      if (assignment === undefined) return { name, line };
+      assignments.push(assignment);
+    }
+  }
+
+  /** Takes `x[i + 1]=2`, which may have blanks where a word would end. */
+  #takeElementAssignment(into: Assignment[]): boolean {
+    const { cursor } = this;
+    const start = cursor.position;
+    const name = cursor.match(/[A-Za-z_]\w*(?=\[)/y);
+    const element = name === undefined ? undefined : readElementAssignment(cursor);
+    if (name === undefined || element === undefined) cursor.position = start;
+    else into.push({ name, ...element });
+    return element !== undefined;
+  }
+
+  /** Returns the assignment that a word is, if it is one: `x=1`, `x+=1`. */
   #assignment({ parts, text }: Word): Assignment | undefined {
     const [first, ...rest] = parts;
     if (first?.kind !== 'literal' || first.isQuoted) return undefined;
     const [prefix, name = '', plus] = /^([A-Za-z_]\w*)(\+?)=/.exec(first.text) ?? [];
-    if (prefix !== undefined) {
-      const head = { ...first, text: first.text.slice(prefix.length) };
-      const value = {
-        parts: head.text === '' ? rest : [head, ...rest],
-        text: text.slice(prefix.length),
-      };
-      return { name, isAppend: plus === '+', value };
-    }
-    const element = /^([A-Za-z_]\w*)\[/.exec(text);
-    if (element === null) return undefined;
-    const cursor = this.cursor.fork(text);
-    cursor.take(element[0].length);
-    const subscript = readOperand(cursor, ']');
-    const sign = cursor.match(/\]\+?=/y);
-    if (sign === undefined) return undefined;
-    const value = readWord(cursor) ?? literalWord('');
-    return { name: element[1] ?? '', subscript, isAppend: sign === ']+=', value };
+    if (prefix === undefined) return undefined;
+    const head = { ...first, text: first.text.slice(prefix.length) };
+    const value = {
+      parts: head.text === '' ? rest : [head, ...rest],
+      text: text.slice(prefix.length),
+    };
+    return { name, isAppend: plus === '+', value };
   }
 
   /** Replaces an alias at the command's first word by its text, in place. */
@@ -335,6 +361,21 @@ function readBody(cursor: Cursor, terminator: ')' | ''): Command {
   if (terminator === ')') parser.expectOperator(')');
   else if (!cursor.isAtEnd) throw parser.unexpected();
   return list;
+}
+
+/** Reads text that names a variable or an element, such as `a[$i]`. Returns undefined for other text. */
+export function parseReference(text: string): { name: string; subscript?: Word } | undefined {
+  const cursor = new Cursor(text, readBody);
+  const name = cursor.match(/[A-Za-z_]\w*/y);
+  if (name === undefined) return undefined;
+  if (cursor.isAtEnd) return { name };
+  try {
+    const subscript = cursor.take() === '[' ? readSubscript(cursor) : undefined;
+    return subscript && cursor.take(2) === ']' ? { name, subscript } : undefined;
+  } catch (error) {
+    if (error instanceof ShellSyntaxError) return undefined;
+    throw error;
+  }
 }
 
 /** Whether an interactive shell has to ask for another line. */

@@ -30,7 +30,8 @@ export function compilePattern(pattern: string, options: PatternOptions = {}): R
 }
 
 /** Several stars match what one matches, and would make the expression slow. */
-const pieces = /\*+|\?|\[[!^]?\]?(?:\[:\w+:\]|\\[\s\S]|[^\]])*\]|\\[\s\S]|[\s\S]/gu;
+const pieces =
+  /\*+|\?|\[[!^]?(?:\[:\w+:\]|\\[\s\S]|[\s\S])(?:\[:\w+:\]|\\[\s\S]|[^\]])*\]|\\[\s\S]|[\s\S]/gu;
 
 export function patternSource(pattern: string, { isPath = false }: PatternOptions = {}): string {
   const any = isPath ? '[^/]' : '[\\s\\S]';

@@ -1,11 +1,5 @@
 import type { Cursor } from './cursor.ts';
-import {
-  literalWord,
-  plainText,
-  type Redirection,
-  type ShellSyntaxError,
-  type Word,
-} from './syntax.ts';
+import { literalWord, type Redirection, type ShellSyntaxError, type Word } from './syntax.ts';
 import { readDocumentBody, readWord } from './word-reader.ts';
 
 /** A here-document whose body comes after the next newline. */
@@ -17,7 +11,7 @@ interface PendingDocument {
 }
 
 const operators = /&>>?|&&|\|\||\|&|;;&|;;|;&|<<<|<<-|<<|<>|<&|>>|>\||>&|[|&;()]|[<>](?!\()/y;
-const redirections = /\d*(?:<<<|<<-|<<|<>|<&|>>|>\||>&|[<>](?!\())|&>>?/y;
+const redirections = /(?:\{[A-Za-z_]\w*\}|\d*)(?:<<<|<<-|<<|<>|<&|>>|>\||>&|[<>](?!\())|&>>?/y;
 const plainWord = /[^\s|&;()<>"'\\$`]+(?=[\s|&;()<>]|$)/y;
 
 /** Reads the operators, reserved words, redirections and here-documents of the shell's language. */
@@ -108,19 +102,20 @@ export class SourceReader {
     this.skipBlanks();
     const written = this.cursor.match(redirections);
     if (written === undefined) return false;
-    const [digits = ''] = /^\d*/.exec(written) ?? [];
-    const operator = written.slice(digits.length);
+    const [prefix = '', variable, digits] = /^(?:\{(\w+)\}|(\d*))/.exec(written) ?? [];
+    const operator = written.slice(prefix.length);
     const descriptor = Number(digits || (operator.startsWith('<') ? 0 : 1));
     const target = this.expectWord();
-    into.push({ operator: operator.replace('<<-', '<<'), descriptor, target });
+    const place = { descriptor, ...(variable && { variable }) };
+    into.push({ operator: operator.replace('<<-', '<<'), ...place, target });
     if (operator !== '<<' && operator !== '<<-') return true;
     const index = into.length - 1;
     this.#documents.push({
-      delimiter: target.parts.map((part) => (part.kind === 'literal' ? part.text : '')).join(''),
-      isQuoted: plainText(target) === undefined,
+      delimiter: target.text.replace(/\\(.)|['"]/g, '$1'),
+      isQuoted: /['"\\]/.test(target.text),
       stripsTabs: operator === '<<-',
       receive: (body) => {
-        into[index] = { operator: '<<', descriptor, target: body };
+        into[index] = { operator: '<<', ...place, target: body };
       },
     });
     return true;

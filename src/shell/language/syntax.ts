@@ -10,7 +10,9 @@ export type WordPart =
   | { readonly kind: 'parameter'; readonly parameter: Parameter; readonly isQuoted: boolean }
   | { readonly kind: 'command'; readonly body: Command; readonly isQuoted: boolean }
   | { readonly kind: 'arithmetic'; readonly expression: Word; readonly isQuoted: boolean }
-  | { readonly kind: 'array'; readonly elements: readonly Word[] }
+  | { readonly kind: 'array'; readonly elements: readonly ArrayElement[] }
+  /** A `${…}` that means nothing. It is an error only when it is expanded. */
+  | { readonly kind: 'invalid'; readonly text: string }
   /** `<( … )`, `>( … )`. */
   | { readonly kind: 'process'; readonly direction: '<' | '>'; readonly body: Command };
 
@@ -20,16 +22,23 @@ export interface LiteralPart {
   readonly isQuoted: boolean;
 }
 
+/** `value` or `[subscript]=value` inside `name=(…)`. */
+export type ArrayElement = Omit<Assignment, 'name'>;
+
 /** `$name`, `${name}` and its operators. */
 export interface Parameter {
   /** A variable, a digit string or one of `? $ ! # @ * - 0`. */
   readonly name: string;
   /** The text between the brackets of `${name[…]}`. */
   readonly subscript?: Word;
+  /** Written without braces. */
+  readonly isBare?: boolean;
   /** `${#name}`. */
   readonly isLength?: boolean;
   /** `${!name}`. */
   readonly isIndirect?: boolean;
+  /** The last character of `${!prefix*}` and `${!prefix@}`. */
+  readonly listsNames?: string;
   readonly operator?: ParameterOperator;
 }
 
@@ -45,6 +54,8 @@ export interface Redirection {
   readonly operator: string;
   /** The number before the operator, or the operator's default. */
   readonly descriptor: number;
+  /** The name in `{name}>file`: the shell chooses the descriptor. */
+  readonly variable?: string;
   /** A path, a descriptor, `-`, or the content of a here-document or here-string. */
   readonly target: Word;
 }
@@ -86,12 +97,13 @@ interface Commands {
   if: { clauses: readonly { condition: Command; body: Command }[]; otherwise: Command | undefined };
   /** Without words: the positional parameters. */
   for: { variable: string; words: readonly Word[] | undefined; body: Command };
-  'for-arithmetic': { start: Word; condition: Word; step: Word; body: Command };
+  'for-arithmetic': { start: Word; condition: Word; step: Word; body: Command; line: number };
   while: { isUntil: boolean; condition: Command; body: Command };
   case: { word: Word; clauses: readonly CaseClause[] };
-  function: { name: string; body: Command };
-  conditional: { expression: Conditional };
-  arithmetic: { expression: Word };
+  /** `text` is the body as written. */
+  function: { name: string; body: Command; text: string };
+  conditional: { expression: Conditional; line: number };
+  arithmetic: { expression: Word; line: number };
 }
 
 export type CommandKind = keyof Commands;

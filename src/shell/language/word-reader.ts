@@ -1,6 +1,13 @@
 import { replaceEscapes } from './ansi-escapes.ts';
 import type { Cursor } from './cursor.ts';
-import type { Parameter, ParameterOperator, Word, WordPart } from './syntax.ts';
+import {
+  type ArrayElement,
+  literalWord,
+  type Parameter,
+  type ParameterOperator,
+  type Word,
+  type WordPart,
+} from './syntax.ts';
 
 const metacharacters = ' \t\n|&;()<>';
 
@@ -10,12 +17,12 @@ interface Region {
   readonly stops: string;
   /** Inside double quotes: parts are quoted, and a single quote is a letter. */
   readonly isQuoted: boolean;
-  /** A double quote is a letter, as in here-documents and arithmetic. */
+  /** A double quote is a letter, as in here-documents. */
   readonly hasLiteralQuotes?: boolean;
   /** The characters that a backslash escapes in a quoted region. */
   readonly escapable?: string;
-  /** Parentheses nest, and stops inside them do not count. */
-  readonly hasParentheses?: boolean;
+  /** These brackets nest, and stops inside them do not count. */
+  readonly brackets?: '()' | '[]';
 }
 
 /** Reads one word. Returns undefined where no word begins. */
@@ -26,7 +33,7 @@ export function readWord(cursor: Cursor): Word | undefined {
 
 /** Reads the right side of `=~` in `[[ ]]`: parentheses and bars belong to it. */
 export function readRegexWord(cursor: Cursor): Word {
-  return readRegion(cursor, { stops: ' \t\n', isQuoted: false, hasParentheses: true });
+  return readRegion(cursor, { stops: ' \t\n)&;', isQuoted: false, brackets: '()' });
 }
 
 const literal = { isQuoted: true, hasLiteralQuotes: true, escapable: '$`\\\n' };
@@ -38,12 +45,32 @@ export function readDocumentBody(cursor: Cursor): Word {
 
 /** Reads arithmetic up to one of `stops` outside of parentheses, and leaves the stop. */
 export function readArithmetic(cursor: Cursor, stops = ')'): Word {
-  return readRegion(cursor, { ...literal, stops, hasParentheses: true });
+  return readRegion(cursor, { isQuoted: true, stops, brackets: stops === ']' ? '[]' : '()' });
 }
 
-/** Reads a part of `${…}` or `name[…]` up to one of `stops`, and leaves the stop. */
-export function readOperand(cursor: Cursor, stops: string, isQuoted = false): Word {
-  return readRegion(cursor, { stops, isQuoted, escapable: '$`"\\}/' });
+/** Reads what follows `[` in `name[…]`, and leaves the closing bracket. */
+export function readSubscript(cursor: Cursor): Word {
+  return readRegion(cursor, { stops: ']', isQuoted: false, brackets: '[]' });
+}
+
+/** Reads `[subscript]=value` or `[subscript]+=value`. Takes nothing where something else follows. */
+export function readElementAssignment(cursor: Cursor): ArrayElement | undefined {
+  const start = cursor.position;
+  if (cursor.look(/\[[^\n]*\]\+?=/y) === undefined) return undefined;
+  cursor.take();
+  const subscript = readSubscript(cursor);
+  const sign = cursor.match(/\]\+?=/y);
+  if (sign === undefined) {
+    cursor.position = start;
+    return undefined;
+  }
+  const value = cursor.peek() === '(' ? readArray(cursor) : readWord(cursor);
+  return { subscript, isAppend: sign === ']+=', value: value ?? literalWord('') };
+}
+
+/** Reads a part of `${…}` up to one of `stops`, and leaves the stop. */
+function readOperand(cursor: Cursor, stops: string, isQuoted = false): Word {
+  return readRegion(cursor, { stops, isQuoted, escapable: '$`"\\}\n' });
 }
 
 function readRegion(cursor: Cursor, region: Region): Word {
@@ -62,14 +89,13 @@ class WordReader {
 
   read(region: Region): WordPart[] {
     const cursor = this.#cursor;
-    for (let parentheses = 0; !cursor.isAtEnd; ) {
+    for (let depth = 0; !cursor.isAtEnd; ) {
       const character = cursor.peek();
-      if (parentheses === 0 && region.stops.includes(character)) {
+      if (depth === 0 && region.stops.includes(character)) {
         if (region.stops === metacharacters && this.#special()) continue;
         break;
       }
-      const isNesting = region.hasParentheses === true && /[()]/.test(character);
-      if (isNesting) parentheses += character === '(' ? 1 : -1;
+      if (region.brackets?.includes(character)) depth += character === region.brackets[0] ? 1 : -1;
       this.#piece(character, region);
     }
     return this.#parts;
@@ -118,21 +144,24 @@ class WordReader {
   #dollar(isQuoted: boolean): void {
     const cursor = this.#cursor;
     cursor.take();
+    cursor.match(/(?:\\\n)+/y);
     const next = cursor.peek();
     if (next === '(') this.#parenthesized(isQuoted);
-    else if (next === '{') {
+    else if (next === '{') this.#parts.push(cursor.nested(() => readBraced(cursor, isQuoted)));
+    else if (next === '[') {
       cursor.take();
-      const parameter = cursor.nested(() => readParameter(cursor, isQuoted));
-      this.#parts.push({ kind: 'parameter', parameter, isQuoted });
+      const expression = cursor.nested(() => readArithmetic(cursor, ']'));
+      cursor.close(']');
+      this.#parts.push({ kind: 'arithmetic', expression, isQuoted });
     } else if (next === "'" && !isQuoted) {
       const raw = cursor.match(/'(?:[^'\\]|\\[\s\S])*/y) ?? '';
       cursor.close("'");
-      this.#literal(replaceEscapes(raw.slice(1), { hasQuotes: true }).text, true);
+      this.#literal(replaceEscapes(raw.slice(1), { hasQuotes: true, hasBytes: true }).text, true);
     } else if (next === '"' && !isQuoted) this.#double();
     else {
       const name = cursor.match(/[A-Za-z_]\w*|[0-9?$!#@*-]/y);
       if (name === undefined) this.#literal('$', isQuoted);
-      else this.#parts.push({ kind: 'parameter', parameter: { name }, isQuoted });
+      else this.#parts.push({ kind: 'parameter', parameter: { name, isBare: true }, isQuoted });
     }
   }
 
@@ -169,8 +198,7 @@ class WordReader {
     const [first, second] = this.#parts;
     const isName = first?.kind === 'literal' && /^[A-Za-z_]\w*\+?=$/.test(first.text);
     if (cursor.peek() === '(' && second === undefined && isName && !first.isQuoted) {
-      cursor.take();
-      this.#parts.push({ kind: 'array', elements: cursor.nested(() => readElements(cursor)) });
+      this.#parts.push(...readArray(cursor).parts);
       return true;
     }
     const direction = first === undefined ? cursor.match(/[<>]\(/y)?.charAt(0) : undefined;
@@ -181,40 +209,53 @@ class WordReader {
   }
 }
 
-function readElements(cursor: Cursor): Word[] {
-  const elements: Word[] = [];
+/** Reads `(…)` after the `=` of an assignment. */
+function readArray(cursor: Cursor): Word {
+  const start = cursor.position;
+  const elements: ArrayElement[] = [];
+  cursor.take();
   for (;;) {
     cursor.match(/(?:\s|\\\n|#[^\n]*(?=\n))*/y);
-    const word = readWord(cursor);
-    if (word === undefined) break;
-    elements.push(word);
+    const element = cursor.nested(() => readElementAssignment(cursor) ?? readWord(cursor));
+    if (element === undefined) break;
+    elements.push('parts' in element ? { isAppend: false, value: element } : element);
   }
   cursor.close(')');
-  return elements;
+  return {
+    parts: [{ kind: 'array', elements }],
+    text: cursor.source.slice(start, cursor.position),
+  };
 }
 
 const symbols = /:[-=?+]|##|%%|\/\/|\/#|\/%|\^\^|,,|[-=?+#%/:^,@]/y;
 
-/** Reads `${…}` after its opening, up to and with the closing brace. */
-function readParameter(cursor: Cursor, isQuoted: boolean): Parameter {
+/** Reads `{…}` after a dollar sign. */
+function readBraced(cursor: Cursor, isQuoted: boolean): WordPart {
   const start = cursor.position;
-  const isLength = cursor.match(/#(?=[A-Za-z_0-9@*?$!])/y) !== undefined;
-  const isIndirect = !isLength && cursor.match(/!(?=[A-Za-z_])/y) !== undefined;
+  cursor.take();
+  const parameter = readParameter(cursor, isQuoted);
+  const rest = readOperand(cursor, '}', isQuoted);
+  cursor.close('}');
+  if (parameter !== undefined && rest.text === '')
+    return { kind: 'parameter', parameter, isQuoted };
+  return { kind: 'invalid', text: `$${cursor.source.slice(start, cursor.position)}` };
+}
+
+function readParameter(cursor: Cursor, isQuoted: boolean): Parameter | undefined {
+  const isLength = cursor.match(/#(?=[\w@*$!]|[?#-]\})/y) !== undefined;
+  const isIndirect = !isLength && cursor.match(/!(?=[\w#])/y) !== undefined;
   const name = cursor.match(/[A-Za-z_]\w*|\d+|[?$!#@*-]/y);
+  if (name === undefined) return undefined;
+  const listsNames = isIndirect ? cursor.match(/[*@](?=\})/y) : undefined;
+  if (listsNames !== undefined) return { name, listsNames };
   let subscript: Word | undefined;
-  if (name !== undefined && cursor.match(/\[/y) !== undefined) {
-    subscript = readOperand(cursor, ']');
+  if (cursor.match(/\[/y) !== undefined) {
+    subscript = readSubscript(cursor);
     cursor.close(']');
   }
-  const operator = isLength || name === undefined ? undefined : readOperator(cursor, isQuoted);
-  if (name === undefined || (!cursor.isAtEnd && cursor.peek() !== '}')) {
-    const end = cursor.source.indexOf('}', start);
-    if (end === -1) cursor.position = cursor.source.length;
-    else throw cursor.fail(`\${${cursor.source.slice(start, end + 1)}: bad substitution`);
-  }
-  cursor.close('}');
+  const operator = isLength ? undefined : readOperator(cursor, isQuoted);
   return {
-    name: name ?? '',
+    name,
     isLength,
     isIndirect,
     ...(subscript && { subscript }),
@@ -228,8 +269,12 @@ function readOperator(cursor: Cursor, isQuoted: boolean): ParameterOperator | un
   const isPattern = /^[#%/^,@]/.test(symbol);
   const separator =
     /^[/:]$/.test(symbol.charAt(0)) && !/[-=?+]/.test(symbol) ? symbol.charAt(0) : '';
-  const operand = readOperand(cursor, `${separator}}`, isQuoted && !isPattern);
+  // After `//`, a slash is the pattern and not its end.
+  const isSlash = symbol === '//' && cursor.match(/\/(?=[/}])/y) !== undefined;
+  const operand = isSlash
+    ? literalWord('/')
+    : readOperand(cursor, `${separator}}`, isQuoted && !isPattern);
   if (separator === '' || cursor.peek() !== separator) return { symbol, operand };
   cursor.take();
-  return { symbol, operand, second: readOperand(cursor, '}', isQuoted) };
+  return { symbol, operand, second: readOperand(cursor, '}', isQuoted && !isPattern) };
 }

@@ -1,45 +1,89 @@
-import type { Assignment, Word } from '../language/syntax.ts';
-import type { Environment } from './environment.ts';
-import { expandText, expandWords } from './expander.ts';
-import { evaluate, parameterValue } from './parameters.ts';
+import { parseReference } from '../language/parser.ts';
+import type { ArrayElement, Assignment } from '../language/syntax.ts';
+import type { Environment, ExpandedElement } from './environment.ts';
+import { expandAssigned, expandText, expandWords } from './expander.ts';
+import { endOf, keyOf, type Place, store } from './parameters.ts';
+import { VariableError } from './variables.ts';
 
 /** Carries out `name=value`, `name+=value`, `name[i]=value` or `name=(…)`. Throws VariableError. */
 export async function assign(env: Environment, assignment: Assignment): Promise<void> {
   const { name, subscript, isAppend, value } = assignment;
-  const { variables } = env;
   const [array] = value.parts;
-  if (array?.kind === 'array') {
-    const values = await expandWords(env, array.elements);
-    const before = isAppend ? variables.elements(name) : new Map<number, string>();
-    const start = Math.max(-1, ...before.keys()) + 1;
-    const added = values.map((text, index) => [start + index, text] as const);
-    variables.setElements(name, new Map([...before, ...added]));
+  if (array?.kind !== 'array') {
+    const text = await expandAssigned(env, value);
+    const key = subscript && keyOf(env, name, await expandText(env, subscript));
+    store(env, { name, key }, text, isAppend);
   } else if (subscript === undefined) {
-    variables.set(name, await assignmentValue(env, assignment));
-  } else {
-    const index = Number(evaluate(env, await expandText(env, subscript)));
-    const before = isAppend ? (variables.elements(name).get(index) ?? '') : '';
-    variables.setElement(name, index, before + (await expandText(env, value)));
+    assignArray(env, name, await expandElements(env, array.elements), isAppend);
+  } else throw new VariableError(`${name}[${subscript.text}]: cannot assign list to array member`);
+}
+
+/** Expands what stands in `name=(…)`. Only elements without a subscript are split. */
+export async function expandElements(
+  env: Environment,
+  elements: readonly ArrayElement[],
+): Promise<ExpandedElement[]> {
+  const expanded: ExpandedElement[] = [];
+  for (const { subscript, isAppend, value } of elements) {
+    if (subscript === undefined)
+      for (const text of await expandWords(env, [value])) expanded.push({ isAppend, text });
+    else
+      expanded.push({
+        subscript: await expandText(env, subscript),
+        isAppend,
+        text: await expandAssigned(env, value),
+      });
+  }
+  return expanded;
+}
+
+export function assignArray(
+  env: Environment,
+  name: string,
+  elements: readonly ExpandedElement[],
+  isAppend: boolean,
+): void {
+  const { variables } = env;
+  const { isAssociative, isInteger, letterCase } = variables.lookup(name) ?? {};
+  const before = isAppend ? variables.elements(name) : new Map<number, string>();
+  let next = endOf(before);
+  if (
+    !isAssociative &&
+    !isInteger &&
+    !letterCase &&
+    elements.every((one) => one.subscript === undefined)
+  ) {
+    // One step, because storing an element copies the array.
+    const added = elements.map(({ text }, index) => [next + index, text] as const);
+    variables.setElements(name, new Map([...before, ...added]));
+    return;
+  }
+  variables.setElements(name, before);
+  for (const { subscript, text, isAppend } of isAssociative ? withKeys(name, elements) : elements) {
+    const key = subscript === undefined ? next : keyOf(env, name, subscript);
+    store(env, { name, key }, text, isAppend);
+    next = Number(key) + 1;
   }
 }
 
-/** Returns the text that a plain assignment gives its variable. */
-export async function assignmentValue(env: Environment, assignment: Assignment): Promise<string> {
-  const { name, isAppend, value } = assignment;
-  return env.variables.adapt(name, await expandText(env, withTildes(value)), {
-    before: isAppend ? (parameterValue(env, name) ?? '') : undefined,
-    evaluate: (text) => String(evaluate(env, text)),
-  });
+/** An associative array also takes `(key value key value)`. */
+function withKeys(name: string, elements: readonly ExpandedElement[]): readonly ExpandedElement[] {
+  if (elements[0]?.subscript === undefined)
+    return elements.flatMap(({ text: subscript }, index) =>
+      index % 2 === 0
+        ? [{ subscript, isAppend: false, text: elements[index + 1]?.text ?? '' }]
+        : [],
+    );
+  const bare = elements.find(({ subscript }) => subscript === undefined);
+  if (bare === undefined) return elements;
+  throw new VariableError(
+    `${name}: ${bare.text}: must use subscript when assigning associative array`,
+  );
 }
 
-/** A tilde after a colon counts, too: `PATH=$PATH:~/bin`. */
-function withTildes(value: Word): Word {
-  const parts = value.parts.flatMap((part) => {
-    if (part.kind !== 'literal' || part.isQuoted || !part.text.includes(':~')) return [part];
-    return part.text.split(/(?<=:)~(?=\/|:|$)/).flatMap((text, index) => {
-      const home = { kind: 'parameter', parameter: { name: 'HOME' }, isQuoted: true } as const;
-      return index === 0 ? [{ ...part, text }] : [home, { ...part, text }];
-    });
-  });
-  return { ...value, parts };
+/** Returns the variable or element that an operand such as `a[$i]` names; undefined where it is no name. */
+export async function placeOf(env: Environment, text: string): Promise<Place | undefined> {
+  const { name, subscript } = parseReference(text) ?? {};
+  if (name === undefined) return undefined;
+  return { name, key: subscript && keyOf(env, name, await expandText(env, subscript)) };
 }

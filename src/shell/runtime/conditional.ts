@@ -2,9 +2,10 @@ import { resolvePath } from '../../base/paths.ts';
 import { translateRegex } from '../commands/support/posix-regex.ts';
 import { compilePattern } from '../language/pattern.ts';
 import type { Conditional } from '../language/syntax.ts';
+import { placeOf } from './assignments.ts';
 import type { Environment, ShellOptions } from './environment.ts';
 import { expandPattern, expandRegex, expandText } from './expander.ts';
-import { evaluate } from './parameters.ts';
+import { elementsOf, evaluate, valueAt } from './parameters.ts';
 
 /** `[` got a word that is no number. The message is bash's after `[: `. */
 export class TestError extends Error {
@@ -27,7 +28,9 @@ export async function evaluateConditional(
   const left = await expandText(env, condition.left);
   if (operator === '=~') return matchRegex(env, left, await expandRegex(env, condition.right));
   if (/^(=|==|!=)$/.test(operator)) {
-    const pattern = compilePattern(await expandPattern(env, condition.right));
+    const pattern = compilePattern(await expandPattern(env, condition.right), {
+      ignoresCase: env.shopt.nocasematch && !isTest,
+    });
     return pattern.test(left) === (operator !== '!=');
   }
   const right = await expandText(env, condition.right);
@@ -57,18 +60,30 @@ function testUnary(env: Environment, operator: string, operand: string) {
   const file = env.files.get(Number(operand));
   if (operator === '-n') return operand !== '';
   if (operator === '-z') return operand === '';
-  if (operator === '-v') return env.variables.get(operand) !== undefined;
-  if (operator === '-o') return env.options[operand as keyof ShellOptions];
+  if (operator === '-v') return isSet(env, operand);
+  if (operator === '-o') return env.options[operand as keyof ShellOptions] === true;
   if (operator === '-t') return (file?.source ?? file?.sink)?.isTerminal === true;
   return operand !== '' && testFile(env, operator, resolvePath(env.cwd, operand));
 }
 
-async function testFile({ host }: Environment, operator: string, path: string): Promise<boolean> {
-  const stat = await host.files.stat(path);
+async function isSet(env: Environment, operand: string): Promise<boolean> {
+  const [, array] = /^(\w+)\[[@*]\]$/.exec(operand) ?? [];
+  if (array !== undefined) return 0 < elementsOf(env, array).size;
+  const place = /^\d+$/.test(operand) ? { name: operand } : await placeOf(env, operand);
+  return place !== undefined && valueAt(env, place) !== undefined;
+}
+
+async function testFile(env: Environment, operator: string, path: string): Promise<boolean> {
+  const stat = await env.host.files.stat(path);
+  // The shell's own commands have paths, but are not on the disk.
+  if (stat === undefined && (await env.session.executables.find(path, { cwd: '/', path: '' })))
+    return /[aefrsx]/.test(operator);
   if (stat === undefined)
     return /^\/dev\/(null|zero|u?random|tty)$/.test(path) && /[aecrw]/.test(operator);
   const isFolder = stat.kind === 'directory';
-  const bits = { '-x': 0o111, '-r': 0o444, '-w': 0o222 }[operator];
+  const bits = { '-x': 0o111, '-r': 0o444, '-w': 0o222, '-u': 0o4000, '-g': 0o2000, '-k': 0o1000 }[
+    operator
+  ];
   if (bits !== undefined) return (stat.mode & bits) !== 0 || (isFolder && operator === '-x');
   if (operator === '-f' || operator === '-d') return isFolder === (operator === '-d');
   return operator === '-s' ? isFolder || 0 < stat.sizeBytes : /[aeGNO]/.test(operator);
@@ -84,7 +99,11 @@ async function compareFiles(env: Environment, operator: string, names: readonly 
 
 /** Quoted parts of the pattern are literal. The groups become BASH_REMATCH. */
 function matchRegex(env: Environment, text: string, pattern: string): boolean {
-  const match = new RegExp(translateRegex(pattern, 'extended'), 's').exec(text);
+  if (/^[{*+?]/.test(pattern)) throw new SyntaxError('Invalid preceding regular expression');
+  const match = new RegExp(
+    translateRegex(pattern, 'extended'),
+    env.shopt.nocasematch ? 'is' : 's',
+  ).exec(text);
   const groups = (match ?? []).map((group, index) => [index, group ?? ''] as const);
   env.variables.setElements('BASH_REMATCH', new Map(groups));
   return match !== null;

@@ -55,5 +55,6 @@ export function statusOfControlFlow(error: unknown): number | undefined {
   if (error instanceof ShellExit || error instanceof FunctionReturn) return error.status;
   if (error instanceof KilledBySignal) return statusOfSignal(error.signal);
   if (error instanceof BrokenPipeError) return brokenPipeStatus;
+  if (error instanceof LineAbort) return 1;
   return error instanceof LoopExit ? 0 : undefined;
 }

@@ -10,7 +10,7 @@ import type { FileTable } from './open-file.ts';
 import type { Task } from './task.ts';
 import type { Variables } from './variables.ts';
 
-export const defaultOptions = {
+const defaultOptions = {
   errexit: false,
   nounset: false,
   xtrace: false,
@@ -20,7 +20,47 @@ export const defaultOptions = {
   verbose: false,
   monitor: false,
   allexport: false,
+  errtrace: false,
+  noexec: false,
 };
+
+/** The options of `shopt` that can be changed. */
+const defaultShopt = {
+  dotglob: false,
+  expand_aliases: false,
+  failglob: false,
+  globstar: false,
+  inherit_errexit: false,
+  lastpipe: false,
+  nocaseglob: false,
+  nocasematch: false,
+  nullglob: false,
+  patsub_replacement: true,
+};
+
+export type ShoptOptions = typeof defaultShopt;
+
+export interface ShellFunction {
+  readonly body: Command;
+  /** The body as written. */
+  readonly text: string;
+  /** The file that defined it. */
+  readonly file: string;
+  readonly isExported?: boolean;
+}
+
+/** A function, sourced file or script that runs. */
+interface Call {
+  readonly name: string;
+  readonly file: string;
+}
+
+/** An element of `name=(…)` after expansion. */
+export interface ExpandedElement {
+  readonly subscript?: string;
+  readonly isAppend: boolean;
+  readonly text: string;
+}
 
 export type ShellOptions = typeof defaultOptions;
 
@@ -42,7 +82,6 @@ export interface Session {
   readonly jobs: JobTable;
   readonly history: string[];
   readonly isInteractive: boolean;
-  readonly startedAtMs: number;
   /** Runs a tree and returns its status. Throws control flow. */
   execute(env: Environment, command: Command): Promise<number>;
   /** Runs source text line by line. Reports syntax errors, with status 2. */
@@ -62,10 +101,13 @@ interface EnvironmentParts {
 export class Environment {
   readonly session: Session;
   readonly variables: Variables;
-  readonly functions = new Map<string, Command>();
+  readonly functions = new Map<string, ShellFunction>();
   readonly aliases = new Map<string, string>();
   readonly traps = new Map<string, string>();
   readonly options: ShellOptions = { ...defaultOptions };
+  readonly shopt: ShoptOptions = { ...defaultShopt };
+  /** What `trap` prints in a subshell that has set no trap: those of its parent. */
+  parentTraps: ReadonlyMap<string, string> | undefined;
   task: Task;
   files: FileTable;
   foreground: ForegroundControl;
@@ -86,7 +128,12 @@ export class Environment {
   line = 1;
   loopDepth = 0;
   sourceDepth = 0;
-  callDepth = 0;
+  /** The innermost first, as in `FUNCNAME` and `BASH_SOURCE`. */
+  calls: readonly Call[] = [];
+  /** `$_`. */
+  lastArgument = '';
+  /** The operands of the running `declare` that were written as `name=(…)`, by their text. */
+  arrayOperands = new Map<string, readonly ExpandedElement[]>();
   /** Descriptors of process substitutions, to be closed after their command. */
   readonly substituted: number[] = [];
   /** The list item that runs, as written: `jobs` shows it after Ctrl-Z. */
@@ -96,9 +143,12 @@ export class Environment {
   /** Above zero, a condition is being tested and `set -e` has no effect. */
   conditionDepth = 0;
   isSubshell = false;
-  /** `shopt -s nullglob`: patterns that match nothing vanish. */
-  isNullGlob = false;
+  /** A copy of another environment, unlike the new shell of a script. */
+  isForked = false;
   pid: number;
+  parentPid: number;
+  /** When `SECONDS` was 0. */
+  secondsFromMs: number;
   /** Where `getopts` is inside a word of several letters. */
   optionOffset = { index: 1, offset: 1 };
   directoryStack: readonly string[] = [];
@@ -115,6 +165,8 @@ export class Environment {
     this.variables = parts.variables;
     this.foreground = parts.foreground;
     this.pid = session.host.pid;
+    this.parentPid = session.host.parentPid;
+    this.secondsFromMs = session.host.clock.monotonicMs();
   }
 
   get host(): ShellHost {
@@ -130,14 +182,26 @@ export class Environment {
       foreground: parts.foreground ?? this.foreground,
     });
     const { positional, lastStatus, lastBackgroundPid, line, isCommandString } = this;
-    const { sourceDepth, callDepth, conditionDepth, directoryStack, isNullGlob } = this;
+    const { sourceDepth, calls, conditionDepth, directoryStack, pipeStatus, lastArgument } = this;
     Object.assign(copy, { positional, lastStatus, lastBackgroundPid, line, isCommandString });
-    Object.assign(copy, { sourceDepth, callDepth, conditionDepth, directoryStack, isNullGlob });
+    Object.assign(copy, {
+      sourceDepth,
+      calls,
+      conditionDepth,
+      directoryStack,
+      pipeStatus,
+      lastArgument,
+    });
     Object.assign(copy.options, this.options);
+    Object.assign(copy.shopt, this.shopt);
+    copy.isForked = true;
+    copy.parentPid = this.parentPid;
+    copy.secondsFromMs = this.secondsFromMs;
     for (const [name, body] of this.functions) copy.functions.set(name, body);
     for (const [name, text] of this.aliases) copy.aliases.set(name, text);
     // Ignored signals stay ignored in a subshell; other traps are reset.
     for (const [name, action] of this.traps) if (action === '') copy.setTrap(name, action);
+    copy.parentTraps = this.parentTraps ?? this.traps;
     return copy;
   }
 
@@ -161,6 +225,7 @@ export class Environment {
 
   /** Sets what runs on a signal or at EXIT. Undefined restores the default, '' ignores the signal. */
   setTrap(name: string, action: string | undefined): void {
+    this.parentTraps = undefined;
     this.#trapHandlers.get(name)?.dispose();
     this.traps.delete(name);
     if (action === undefined) return;

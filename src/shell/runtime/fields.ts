@@ -51,7 +51,7 @@ export class FieldBuilder {
     if (text === '') return;
     this.#isOpen = true;
     this.#text += text;
-    this.#pattern += text.replace(/\\/g, '\\\\');
+    this.#pattern += text;
   }
 
   /** Ends the field that is open, if any. */

@@ -12,6 +12,7 @@ import { LineAbort, LoopExit, ShellExit } from './control-flow.ts';
 import type { Environment } from './environment.ts';
 import { expandArithmetic, expandPattern, expandText, expandWords } from './expander.ts';
 import { startInBackground } from './foreground-wait.ts';
+import { store, UnsetError } from './parameters.ts';
 import { runParenthesized, runPipeline } from './pipeline.ts';
 import { applyRedirections } from './redirection.ts';
 import { runSimpleCommand } from './simple-command.ts';
@@ -19,13 +20,16 @@ import { VariableError } from './variables.ts';
 
 /** Runs source text line by line. A syntax error in line 9 comes after lines 1 to 8 have run. */
 export async function runSource(env: Environment, source: string, firstLine = 1): Promise<number> {
-  const aliases = env.session.isInteractive ? env.aliases : undefined;
+  const aliases = {
+    get: (name: string) => (env.shopt.expand_aliases ? env.aliases.get(name) : undefined),
+  };
   const parser = new Parser(source, { firstLine, endsDocuments: true, aliases });
   for (;;) {
     try {
       const command = parser.next();
       if (command === undefined) return env.lastStatus;
-      env.lastStatus = await execute(env, command);
+      if (!env.options.noexec || env.session.isInteractive)
+        env.lastStatus = await execute(env, command);
     } catch (error) {
       if (error instanceof ShellSyntaxError) {
         await complainAboutSyntax(env, error, source);
@@ -53,29 +57,43 @@ async function complainAboutSyntax(env: Environment, error: ShellSyntaxError, so
 export async function execute(env: Environment, command: Command): Promise<number> {
   await env.checkpoint();
   try {
+    if ('line' in command) env.line = command.line;
     // The table has a runner for each kind.
     const run = runners[command.kind] as (env: Environment, command: Command) => Promise<number>;
     env.lastStatus = await run(env, command);
   } catch (error) {
-    const isArithmetic = error instanceof ArithmeticError;
-    if (!isArithmetic && !(error instanceof VariableError)) throw error;
-    await env.complain(error.message);
-    if (!isArithmetic) throw new ShellExit(1, { isFailure: true, cause: error });
-    if (!/^(arithmetic|conditional)$/.test(command.kind))
-      throw new LineAbort(error.message, { cause: error });
-    env.lastStatus = 1;
+    env.lastStatus = await failExpansion(env, command, error);
   }
+  if (/^(simple|subshell|conditional|arithmetic)$/.test(command.kind))
+    env.pipeStatus = [env.lastStatus];
   if (env.lastStatus !== 0 && env.conditionDepth === 0) await handleFailure(env, command);
   return env.lastStatus;
+}
+
+/** Reports an error of expansion or assignment. It fails a test, and otherwise ends the line or the script. */
+async function failExpansion(env: Environment, command: Command, error: unknown): Promise<number> {
+  const isFatal = error instanceof UnsetError;
+  if (!isFatal && !(error instanceof ArithmeticError || error instanceof VariableError))
+    throw error;
+  await env.complain(error.message);
+  const { errexit } = env.options;
+  if (isFatal || (error instanceof VariableError && errexit)) {
+    // Only `bash -c` itself ends with 127.
+    const status = env.isCommandString && !env.isForked && !errexit ? 127 : 1;
+    throw new ShellExit(status, { isFailure: true, cause: error });
+  }
+  if (/^(arithmetic|conditional)$/.test(command.kind)) return 1;
+  throw new LineAbort(error.message, { cause: error });
 }
 
 /** Runs the ERR trap, and ends the environment with `set -e`. */
 async function handleFailure(env: Environment, command: Command): Promise<void> {
   const isNegated = command.kind === 'pipeline' && command.isNegated;
-  const applies = /^(simple|subshell|conditional|arithmetic|redirected|pipeline)$/.test(
-    command.kind,
-  );
-  if (!applies || isNegated) return;
+  const applies = /^(simple|subshell|conditional|arithmetic|pipeline)$/.test(command.kind);
+  if (applies && !isNegated) await reactToFailure(env);
+}
+
+async function reactToFailure(env: Environment): Promise<void> {
   const action = env.traps.get('ERR');
   const status = env.lastStatus;
   if (action !== undefined) {
@@ -94,8 +112,8 @@ const runners: { readonly [K in CommandKind]: Runner<K> } = {
   pipeline: runPipeline,
   group: (env, { body }) => execute(env, body),
   subshell: (env, { body }) => runParenthesized(env, body),
-  function: async (env, { name, body }) => {
-    env.functions.set(name, body);
+  function: async (env, { name, body, text }) => {
+    env.functions.set(name, { body, text, file: env.calls[0]?.file ?? 'environment' });
     return await Promise.resolve(0);
   },
   arithmetic: async (env, { expression }) =>
@@ -126,7 +144,10 @@ const runners: { readonly [K in CommandKind]: Runner<K> } = {
     const files = outer.fork();
     env.files = files;
     try {
-      return (await applyRedirections(env, redirections, files)) ? await execute(env, body) : 1;
+      if (await applyRedirections(env, redirections, files, outer)) return await execute(env, body);
+      env.lastStatus = 1;
+      if (env.conditionDepth === 0) await reactToFailure(env);
+      return 1;
     } finally {
       env.files = outer;
       await files.closeAll();
@@ -139,16 +160,21 @@ const runners: { readonly [K in CommandKind]: Runner<K> } = {
     return otherwise === undefined ? 0 : execute(env, otherwise);
   },
   for: async (env, { variable, words, body }) => {
+    if (!/^[A-Za-z_]\w*$/.test(variable)) {
+      await env.complain(`\`${variable}': not a valid identifier`);
+      return 1;
+    }
     const values = [...(words === undefined ? env.positional : await expandWords(env, words))];
     return runLoop(env, body, () => {
       const value = values.shift();
-      if (value !== undefined) env.variables.set(variable, value);
+      if (value !== undefined) store(env, { name: variable }, value);
       return Promise.resolve(value !== undefined);
     });
   },
-  'for-arithmetic': async (env, { start, condition, step, body }) => {
+  'for-arithmetic': async (env, { start, condition, step, body, line }) => {
     let next = start;
     return await runLoop(env, body, async () => {
+      env.line = line;
       await expandArithmetic(env, next);
       next = step;
       return condition.text.trim() === '' || (await expandArithmetic(env, condition)) !== 0n;
@@ -162,7 +188,9 @@ const runners: { readonly [K in CommandKind]: Runner<K> } = {
     for (const { patterns, body, ending } of clauses) {
       let isMatch = fallsThrough;
       for (const pattern of patterns)
-        isMatch ||= compilePattern(await expandPattern(env, pattern)).test(text);
+        isMatch ||= compilePattern(await expandPattern(env, pattern), {
+          ignoresCase: env.shopt.nocasematch,
+        }).test(text);
       if (!isMatch) continue;
       status = await execute(env, body);
       if (ending === ';;') return status;

@@ -22,15 +22,19 @@ function runStages(env: Environment, commands: readonly Command[], isNegated: bo
   const [only, second] = commands;
   if (only === undefined) return Promise.resolve(0);
   if (second === undefined) {
-    env.conditionDepth += Number(isNegated);
+    // As in bash, `!` protects only from a `set -e` that is on already.
+    const depth = Number(isNegated && (env.options.errexit || env.traps.has('ERR')));
+    env.conditionDepth += depth;
     return env.session.execute(env, only).finally(() => {
-      env.conditionDepth -= Number(isNegated);
+      env.conditionDepth -= depth;
     });
   }
   return waitInForeground(env, env.currentText, async (inner) => {
     let input: OpenFile | undefined;
     const stages = commands.map((command, index) => {
       const pipe = index === commands.length - 1 ? undefined : openPipe();
+      if (pipe === undefined && input !== undefined && env.shopt.lastpipe && inner === env)
+        return runLastStage(env, command, input);
       const stage = runSubshell(inner, command, [
         [0, input],
         [1, pipe?.output],
@@ -44,6 +48,19 @@ function runStages(env: Environment, commands: readonly Command[], isNegated: bo
     const failed = statuses.findLast((status) => status !== 0);
     return env.options.pipefail ? (failed ?? 0) : (statuses.at(-1) ?? 0);
   });
+}
+
+/** With `lastpipe`, the last stage runs in the shell itself. */
+async function runLastStage(env: Environment, command: Command, input: OpenFile): Promise<number> {
+  const outer = env.files;
+  env.files = outer.fork();
+  try {
+    await env.files.set(0, input);
+    return await env.session.execute(env, command);
+  } finally {
+    await env.files.closeAll();
+    env.files = outer;
+  }
 }
 
 /** `( … )`. */

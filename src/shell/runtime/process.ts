@@ -107,9 +107,12 @@ async function runProcess(
   if (stderr !== undefined) await files.set(2, new OpenFile({ sink: stderr }));
   const variables = Variables.exported(options.env ?? env.variables.exported());
   const sub = env.fresh({ task, files, variables, foreground: env.foreground });
+  sub.parentPid = env.pid;
+  for (const [name, found] of env.functions) if (found.isExported) sub.functions.set(name, found);
   if (invocation !== undefined) {
     const { name, positional = [], isCommandString = false } = invocation;
     Object.assign(sub, { name, messageName: name, showsLines: true, isCommandString, positional });
+    if (!isCommandString) sub.calls = [{ name: 'main', file: name }];
     await applySettings(sub, invocation.settings);
   }
   return endEnvironment(sub, () => run(sub)).finally(() => link.dispose());

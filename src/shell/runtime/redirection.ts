@@ -7,19 +7,41 @@ import type { Environment } from './environment.ts';
 import { expandText, expandWords } from './expander.ts';
 import { type FileTable, OpenFile } from './open-file.ts';
 
-/** Applies redirections to `files`, left to right. Reports the first that fails and returns false. */
+/**
+ * Applies redirections to `files`, left to right. Reports the first that fails and returns false. The descriptor of
+ * `{name}>file` outlives the command, so it goes to `lasting`, too.
+ */
 export async function applyRedirections(
   env: Environment,
   redirections: readonly Redirection[],
   files: FileTable,
+  lasting: FileTable,
 ): Promise<boolean> {
   for (const redirection of redirections) {
-    const failure = await applyOne(env, redirection, files);
+    const { variable, target } = redirection;
+    const descriptor =
+      variable === undefined
+        ? redirection.descriptor
+        : descriptorFor(env, variable, target.text === '-');
+    const failure = await applyOne(env, { ...redirection, descriptor }, files);
+    if (variable !== undefined) {
+      const file = files.get(descriptor);
+      await (file ? lasting.set(descriptor, file.retain()) : lasting.close(descriptor));
+    }
     if (failure === undefined) continue;
     await env.complain(failure);
     return false;
   }
   return true;
+}
+
+/** Returns the descriptor of `{name}>&-`, or assigns a free one to the variable. */
+function descriptorFor(env: Environment, variable: string, isClosing: boolean): number {
+  if (isClosing) return Number(env.variables.get(variable));
+  let descriptor = 10;
+  while (env.files.get(descriptor) !== undefined) descriptor++;
+  env.variables.set(variable, String(descriptor));
+  return descriptor;
 }
 
 /** Returns the message when the redirection fails. */

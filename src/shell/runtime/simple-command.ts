@@ -1,11 +1,14 @@
 import { errorText, loadFailureText } from '../../base/error-text.ts';
+import { ToolError } from '../commands/support/tool.ts';
+import { ArithmeticError } from '../language/arithmetic.ts';
 import type { Assignment, CommandOf, Word } from '../language/syntax.ts';
-import { assign, assignmentValue } from './assignments.ts';
+import { assign, expandElements } from './assignments.ts';
 import { statusOfReturn } from './control-flow.ts';
 import type { Environment } from './environment.ts';
-import { expandText, expandWords } from './expander.ts';
+import { expandAssigned, expandWords } from './expander.ts';
 import { waitInForeground } from './foreground-wait.ts';
 import { languageOf } from './language-of.ts';
+import { parameterValue } from './parameters.ts';
 import { runCommand, runProgram, runScript } from './process.ts';
 import { quoteForTrace } from './quoting.ts';
 import { applyRedirections } from './redirection.ts';
@@ -15,14 +18,14 @@ const callDepthMax = 1000;
 
 /** Runs one simple command with its assignments and redirections. */
 export async function runSimpleCommand(env: Environment, command: CommandOf<'simple'>) {
-  env.line = command.line;
   env.substitutionStatus = 0;
   const argv = await expandArguments(env, command.words);
   const outer = env.files;
   const files = outer.fork();
   try {
     if (0 < argv.length) env.files = files;
-    if (!(await applyRedirections(env, command.redirections, files))) return 1;
+    if (0 < argv.length) await trace(env, argv.map(quoteForTrace));
+    if (!(await applyRedirections(env, command.redirections, files, outer))) return 1;
     if (0 < argv.length) return await runWithAssignments(env, command.assignments, argv);
     for (const assignment of command.assignments) {
       await assign(env, assignment);
@@ -34,6 +37,7 @@ export async function runSimpleCommand(env: Environment, command: CommandOf<'sim
     env.files = env.keepsFiles ? files : outer;
     await (env.keepsFiles ? outer : files).closeAll();
     env.keepsFiles = false;
+    env.lastArgument = argv.at(-1) ?? '';
     for (const descriptor of env.substituted.splice(0)) await env.files.close(descriptor);
   }
 }
@@ -44,16 +48,16 @@ async function runWithAssignments(
   assignments: readonly Assignment[],
   argv: readonly string[],
 ): Promise<number> {
-  const hidden = assignments.map(({ name }) => [name, env.variables.lookup(name)] as const);
+  if (assignments.length === 0) return runCommandLine(env, argv);
+  env.variables.enter('command');
   try {
-    for (const assignment of assignments) {
-      env.variables.set(assignment.name, await assignmentValue(env, assignment));
-      env.variables.setAttributes(assignment.name, { isExported: true });
+    for (const { name, isAppend, value } of assignments) {
+      const before = isAppend ? (parameterValue(env, name) ?? '') : '';
+      env.variables.setTemporary(name, before + (await expandAssigned(env, value)));
     }
-    await trace(env, argv.map(quoteForTrace));
     return await runCommandLine(env, argv);
   } finally {
-    for (const [name, variable] of hidden) env.variables.restore(name, variable);
+    env.variables.leave();
   }
 }
 
@@ -62,15 +66,18 @@ async function expandArguments(env: Environment, words: readonly Word[]): Promis
   const isDeclaration = /^(export|local|readonly|declare|typeset)$/.test(words[0]?.text ?? '');
   if (!isDeclaration) return expandWords(env, words);
   const result: string[] = [];
+  env.arrayOperands.clear();
   for (const word of words) {
-    const [first, array] = word.parts;
-    const isAssignment = /^[A-Za-z_]\w*\+?=/.test(word.text);
-    if (array?.kind === 'array' && first?.kind === 'literal') {
-      const elements = await expandWords(env, array.elements);
-      result.push(`${first.text}(${elements.map(quoteForTrace).join(' ')})`);
+    const [, array] = word.parts;
+    const isAssignment = /^[A-Za-z_]\w*(\[.*\])?\+?=/.test(word.text);
+    if (array?.kind === 'array') {
+      env.arrayOperands.set(word.text, await expandElements(env, array.elements));
+      result.push(word.text);
     } else
       result.push(
-        ...(isAssignment ? [await expandText(env, word)] : await expandWords(env, [word])),
+        ...(isAssignment
+          ? [await expandAssigned(env, word, true)]
+          : await expandWords(env, [word])),
       );
   }
   return result;
@@ -101,26 +108,35 @@ async function runBuiltin(env: Environment, argv: readonly string[]): Promise<nu
       await env.complain(`${name}: write error: ${text}`);
       return 1;
     }
-    if (!(error instanceof VariableError)) throw error;
-    await env.complain(error.message);
+    const isOwn = error instanceof ToolError || error instanceof ArithmeticError;
+    if (!isOwn && !(error instanceof VariableError)) throw error;
+    await env.complain(isOwn ? `${name}: ${error.message}` : error.message);
     return 1;
   }
 }
 
 async function callFunction(env: Environment, name: string, args: readonly string[]) {
-  const body = env.functions.get(name);
-  const { positional, loopDepth, callDepth } = env;
-  if (body === undefined || callDepthMax <= callDepth) {
+  const found = env.functions.get(name);
+  const { positional, loopDepth, calls } = env;
+  if (found === undefined || callDepthMax <= calls.length) {
     await env.complain(`${name}: maximum function nesting level exceeded (${callDepthMax})`);
     return 1;
   }
-  Object.assign(env, { positional: args, loopDepth: 0, callDepth: callDepth + 1 });
-  env.variables.enterFunction();
+  Object.assign(env, {
+    positional: args,
+    loopDepth: 0,
+    calls: [{ name, file: found.file }, ...calls],
+  });
+  // Only with `set -E` does a function inherit the ERR trap.
+  const errorTrap = env.options.errtrace ? undefined : env.traps.get('ERR');
+  if (errorTrap !== undefined) env.traps.delete('ERR');
+  env.variables.enter('function');
   try {
-    return await env.session.execute(env, body).catch(statusOfReturn);
+    return await env.session.execute(env, found.body).catch(statusOfReturn);
   } finally {
-    env.variables.leaveFunction();
-    Object.assign(env, { positional, loopDepth, callDepth });
+    env.variables.leave();
+    if (errorTrap !== undefined && !env.traps.has('ERR')) env.traps.set('ERR', errorTrap);
+    Object.assign(env, { positional, loopDepth, calls });
   }
 }
 

@@ -1,8 +1,8 @@
-import type { Command } from '../language/syntax.ts';
+import { type Command, literalWord } from '../language/syntax.ts';
 import { createPipe } from '../pipe.ts';
 import { OutputCollector } from '../streams.ts';
 import { statusOfControlFlow } from './control-flow.ts';
-import type { Environment } from './environment.ts';
+import type { Environment, ShellOptions } from './environment.ts';
 import { OpenFile } from './open-file.ts';
 import { Task } from './task.ts';
 
@@ -26,11 +26,10 @@ export async function endEnvironment(
     env.traps.delete('EXIT');
     if (action === '') return env.lastStatus;
     const status = env.lastStatus;
-    const trapStatus = await finish(async () => {
+    return await finish(async () => {
       await env.session.runSource(env, action);
-      return 0;
+      return status;
     });
-    return trapStatus || status;
   } finally {
     await env.files.closeAll();
   }
@@ -41,6 +40,7 @@ export async function runSubshell(
   env: Environment,
   body: Command,
   descriptors: readonly (readonly [number, OpenFile | undefined])[] = [],
+  options: Partial<ShellOptions> = {},
 ): Promise<number> {
   const task = new Task(env.host);
   const link = env.task.addChild(task, false);
@@ -48,6 +48,7 @@ export async function runSubshell(
   try {
     for (const [descriptor, file] of descriptors) if (file) await files.set(descriptor, file);
     const sub = env.fork(task, { files });
+    Object.assign(sub.options, options);
     return await endEnvironment(sub, () => sub.session.execute(sub, body));
   } finally {
     link.dispose();
@@ -66,11 +67,22 @@ export function openPipe(): { readonly input: OpenFile; readonly output: OpenFil
 /** Runs `$( )` and returns its output without the newlines at its end. Its status becomes `$?`. */
 export async function substituteCommand(env: Environment, body: Command): Promise<string> {
   const output = new OutputCollector();
-  env.lastStatus = await runSubshell(env, body, [[1, new OpenFile({ sink: output })]]);
+  const errexit = env.options.errexit && env.shopt.inherit_errexit;
+  env.lastStatus = await runSubshell(env, withReader(body), [[1, new OpenFile({ sink: output })]], {
+    errexit,
+  });
   env.substitutionStatus = env.lastStatus;
   await env.checkpoint();
   if (output.isCut) await env.complain('command substitution: output is too long: it was cut');
   return output.text.replace(/\n+$/, '').replaceAll('\0', '');
+}
+
+/** `$(< file)` means `$(cat < file)`. */
+function withReader(body: Command): Command {
+  const only = body.kind === 'list' && body.items.length === 1 ? body.items[0]?.command : undefined;
+  if (only?.kind !== 'simple' || 0 < only.words.length + only.assignments.length) return body;
+  const isInput = only.redirections.length === 1 && only.redirections[0]?.operator === '<';
+  return isInput ? { ...only, words: [literalWord('/usr/bin/cat')] } : body;
 }
 
 /** Descriptors of process substitutions count down from here, as in bash. */
@@ -83,7 +95,7 @@ export async function substituteProcess(
 ): Promise<string> {
   const { input, output } = openPipe();
   const isRead = direction === '<';
-  runSubshell(env, body, [isRead ? [1, output] : [0, input]]).catch(() => undefined);
+  runSubshell(env, withReader(body), [isRead ? [1, output] : [0, input]]).catch(() => undefined);
   let descriptor = firstDescriptor;
   while (env.files.get(descriptor) !== undefined) descriptor--;
   await env.files.set(descriptor, isRead ? input : output);

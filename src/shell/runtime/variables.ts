@@ -5,12 +5,18 @@ export interface Attributes {
   /** Assigned text is an arithmetic expression. */
   readonly isInteger?: boolean;
   readonly letterCase?: 'lower' | 'upper' | undefined;
+  /** The value is the name of the variable that is meant. */
+  readonly isReference?: boolean;
 }
+
+/** An index of an indexed array, or a key of an associative one. */
+export type Key = number | string;
 
 export interface Variable extends Attributes {
   readonly value: string | undefined;
-  /** An indexed array. `value` is its element 0. */
-  readonly elements?: ReadonlyMap<number, string>;
+  /** An array. `value` is its element 0. */
+  readonly elements?: ReadonlyMap<Key, string>;
+  readonly isAssociative?: boolean;
 }
 
 /** The message is bash's after `bash: `. */
@@ -19,41 +25,75 @@ export class VariableError extends Error {
 }
 
 const unset: Variable = { value: undefined };
-const indexMax = 1_000_000;
+const referencesMax = 8;
+
+/** The scope of a function's locals, or of the assignments before a command. */
+interface Frame {
+  readonly isFunction: boolean;
+  /** The variables that this frame's own ones hide. */
+  readonly hidden: Map<string, Variable | undefined>;
+}
 
 /** Variables of one environment, with bash's dynamic scope for `local`. */
 export class Variables {
   readonly #variables: Map<string, Variable>;
   /** `set -a`: programs get every variable that is assigned from now on. */
   exportsAll = false;
-  /** One frame for each function that runs, with the variables that its locals hide. */
-  readonly #frames: Map<string, Variable | undefined>[] = [];
+  #frames: Frame[] = [];
 
   constructor(variables: Iterable<readonly [string, Variable]> = []) {
     this.#variables = new Map(variables);
   }
 
-  /** The variables of a new process. */
+  /** The variables of a new shell. */
   static exported(values: Readonly<Record<string, string>>): Variables {
     const entries = Object.entries(values);
-    return new Variables(entries.map(([name, value]) => [name, { value, isExported: true }]));
+    const variables = new Variables(
+      entries.map(([name, value]) => [name, { value, isExported: true }]),
+    );
+    variables.set('OPTIND', '1');
+    variables.set('IFS', ' \t\n');
+    return variables;
   }
 
   fork(): Variables {
-    return new Variables(this.#variables);
+    const copy = new Variables(this.#variables);
+    copy.exportsAll = this.exportsAll;
+    copy.#frames = this.#frames.map((frame) => ({ ...frame, hidden: new Map(frame.hidden) }));
+    return copy;
   }
 
-  lookup(name: string): Variable | undefined {
+  /** Returns the name at the end of a chain of references. */
+  resolve(name: string): string {
+    let target = name;
+    for (let count = 0; count < referencesMax; count++) {
+      const { isReference, value } = this.#variables.get(target) ?? unset;
+      if (isReference !== true || value === undefined) return target;
+      target = value;
+    }
+    throw new VariableError(`warning: ${name}: circular name reference`);
+  }
+
+  /** Returns the variable itself, even if it is a reference. */
+  own(name: string): Variable | undefined {
     return this.#variables.get(name);
   }
 
-  get(name: string): string | undefined {
-    return this.#variables.get(name)?.value;
+  lookup(name: string): Variable | undefined {
+    return this.#variables.get(this.resolve(name));
   }
 
-  /** Returns the elements by index. A plain variable is an array of one. */
-  elements(name: string): ReadonlyMap<number, string> {
-    const { value, elements } = this.#variables.get(name) ?? unset;
+  get(name: string): string | undefined {
+    return this.lookup(name)?.value;
+  }
+
+  isAssociative(name: string): boolean {
+    return this.lookup(name)?.isAssociative === true;
+  }
+
+  /** Returns the elements by key. A plain variable is an array of one. */
+  elements(name: string): ReadonlyMap<Key, string> {
+    const { value, elements } = this.lookup(name) ?? unset;
     return elements ?? new Map(value === undefined ? [] : [[0, value]]);
   }
 
@@ -63,51 +103,63 @@ export class Variables {
     text: string,
     { before, evaluate }: { before: string | undefined; evaluate: (text: string) => string },
   ): string {
-    if (this.#variables.get(name)?.isInteger !== true) return (before ?? '') + text;
-    return evaluate(before === undefined ? text : `${before || '0'}+(${text})`);
+    if (this.lookup(name)?.isInteger !== true) return (before ?? '') + text;
+    return evaluate(before === undefined ? text : `${before || '0'}+(${text || '0'})`);
   }
 
   /** Throws VariableError for a readonly variable. */
   set(name: string, value: string): void {
     const before = this.#writable(name);
-    const letterCase = { lower: value.toLowerCase(), upper: value.toUpperCase() };
-    const text = before.letterCase === undefined ? value : letterCase[before.letterCase];
-    if (before.elements !== undefined)
-      this.setElements(name, new Map(before.elements).set(0, text));
+    if (before.elements !== undefined) this.setElement(name, before.isAssociative ? '0' : 0, value);
     else {
       const isExported = this.exportsAll || before.isExported === true;
-      this.#variables.set(name, { ...before, value: text, isExported });
+      this.#variables.set(this.resolve(name), {
+        ...before,
+        value: inCase(before, value),
+        isExported,
+      });
     }
   }
 
-  setElement(name: string, index: number, value: string): void {
-    const elements = this.elements(name);
-    const at = index < 0 ? Math.max(-1, ...elements.keys()) + 1 + index : index;
-    if (at < 0 || indexMax < at) throw new VariableError(`${name}[${index}]: bad array subscript`);
-    this.setElements(name, new Map(elements).set(at, value));
+  setElement(name: string, key: Key, value: string): void {
+    this.setElements(
+      name,
+      new Map(this.elements(name)).set(key, inCase(this.#writable(name), value)),
+    );
   }
 
-  setElements(name: string, elements: ReadonlyMap<number, string>): void {
+  setElements(name: string, given: ReadonlyMap<Key, string>): void {
     const before = this.#writable(name);
-    const sorted = new Map([...elements].sort(([left], [right]) => left - right));
-    this.#variables.set(name, { ...before, elements: sorted, value: sorted.get(0) });
+    const elements = before.isAssociative
+      ? given
+      : new Map([...given].sort(([left], [right]) => Number(left) - Number(right)));
+    const value = elements.get(before.isAssociative ? '0' : 0);
+    this.#variables.set(this.resolve(name), { ...before, elements, value });
   }
 
-  setAttributes(name: string, attributes: Attributes): void {
+  /** Changes the variable itself, even if it is a reference. */
+  setAttributes(name: string, attributes: Partial<Variable>): void {
     this.#variables.set(name, { ...(this.#variables.get(name) ?? unset), ...attributes });
   }
 
+  /** A local of the running function stays local. Any other variable uncovers the one that it hides. */
   unset(name: string): void {
     if (this.#variables.get(name)?.isReadonly === true)
       throw new VariableError(`unset: ${name}: cannot unset: readonly variable`);
-    this.#variables.delete(name);
+    const frame = this.#frames.findLast(({ hidden }) => hidden.has(name));
+    if (frame === undefined || frame === this.#functionFrame) this.#variables.delete(name);
+    else {
+      this.#restore(name, frame.hidden.get(name));
+      frame.hidden.delete(name);
+    }
   }
 
   /** Returns the names and values that programs get. */
   exported(): Record<string, string> {
     const result: Record<string, string> = {};
-    for (const [name, { value, isExported }] of this.#variables) {
-      if (isExported === true && value !== undefined) result[name] = value;
+    for (const [name, { value, isExported, elements }] of this.#variables) {
+      if (isExported === true && value !== undefined && elements === undefined)
+        result[name] = value;
     }
     return result;
   }
@@ -116,35 +168,71 @@ export class Variables {
     return [...this.#variables].sort(([left], [right]) => (left < right ? -1 : 1));
   }
 
+  get #functionFrame(): Frame | undefined {
+    return this.#frames.findLast(({ isFunction }) => isFunction);
+  }
+
   get isInFunction(): boolean {
-    return 0 < this.#frames.length;
+    return this.#functionFrame !== undefined;
   }
 
-  enterFunction(): void {
-    this.#frames.push(new Map());
+  enter(kind: 'function' | 'command'): void {
+    this.#frames.push({ isFunction: kind === 'function', hidden: new Map() });
   }
 
-  leaveFunction(): void {
-    for (const [name, hidden] of this.#frames.pop() ?? []) this.restore(name, hidden);
+  leave(): void {
+    for (const [name, hidden] of this.#frames.pop()?.hidden ?? []) this.#restore(name, hidden);
   }
 
   /** Creates the function's own variable, which lives until the function ends. */
   declareLocal(name: string): void {
-    const frame = this.#frames.at(-1);
-    if (frame === undefined || frame.has(name)) return;
+    const frame = this.#functionFrame;
+    if (frame === undefined || frame.hidden.has(name)) return;
     const hidden = this.#variables.get(name);
-    frame.set(name, hidden);
+    if (hidden?.isReadonly === true) throw new VariableError(`${name}: readonly variable`);
+    // An assignment before the function's name is in the same scope as its locals.
+    const call = this.#frames[this.#frames.indexOf(frame) - 1];
+    if (call?.isFunction === false && call.hidden.has(name)) return;
+    frame.hidden.set(name, hidden);
     this.#variables.set(name, { ...unset, isExported: hidden?.isExported === true });
   }
 
-  restore(name: string, variable: Variable | undefined): void {
+  /** Exports a variable until the innermost frame ends: `NAME=value command`. */
+  setTemporary(name: string, value: string): void {
+    this.#writable(name);
+    const hidden = this.#frames.at(-1)?.hidden;
+    if (hidden?.has(name) === false) hidden.set(name, this.#variables.get(name));
+    this.#variables.set(name, { value, isExported: true });
+  }
+
+  #restore(name: string, variable: Variable | undefined): void {
     if (variable === undefined) this.#variables.delete(name);
     else this.#variables.set(name, variable);
   }
 
   #writable(name: string): Variable {
-    const variable = this.#variables.get(name) ?? unset;
+    const variable = this.lookup(name) ?? unset;
     if (variable.isReadonly === true) throw new VariableError(`${name}: readonly variable`);
     return variable;
   }
+}
+
+function inCase({ letterCase }: Variable, text: string): string {
+  if (letterCase === undefined) return text;
+  return letterCase === 'lower' ? text.toLowerCase() : text.toUpperCase();
+}
+
+/** Returns an array's elements in bash's order. For keys, that is the order of its hash table: FNV-1, 1,024 buckets. */
+export function inOrder(elements: ReadonlyMap<Key, string>): (readonly [Key, string])[] {
+  const bucketOf = (key: Key): number =>
+    typeof key === 'number'
+      ? key
+      : new Int8Array(new TextEncoder().encode(key)).reduce(
+          (hash, byte) => Math.imul(hash, 16_777_619) ^ byte,
+          2_166_136_261,
+        ) & 1023;
+  return Array.from(elements, (entry) => ({ entry, bucket: bucketOf(entry[0]) }))
+    .reverse()
+    .sort((left, right) => left.bucket - right.bucket)
+    .map(({ entry }) => entry);
 }

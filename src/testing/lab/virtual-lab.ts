@@ -199,6 +199,7 @@ export class VirtualLab {
       terminal: undefined as never,
       environment: ctx.env,
       user: 'learner',
+      parentPid: 1,
       executableNames: [],
       resolveExecutable: () => undefined,
       spawn: async (command) => this.#spawn(hostname, command),

@@ -57,6 +57,7 @@ export class VirtualShellHost implements ShellHost {
   readonly hostname = 'worker1';
   readonly user = 'learner';
   readonly pid = 100;
+  readonly parentPid = 1;
   readonly environment: Readonly<Record<string, string>>;
   readonly stdin: ByteSource;
   readonly stdout: ByteSink;

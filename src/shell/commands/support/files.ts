@@ -28,9 +28,18 @@ export function pathOf(ctx: CommandContext, operand: string): string {
 
 /** Rejects with FileError (ENOENT). */
 export async function statOf(ctx: CommandContext, name: string): Promise<FileStat> {
-  const stat = await ctx.host.files.stat(pathOf(ctx, name));
-  if (stat === undefined) throw fileError('ENOENT', name);
-  return stat;
+  const path = pathOf(ctx, name);
+  const stat = await ctx.host.files.stat(path);
+  if (stat !== undefined) return stat;
+  // The shell's own commands and its devices have paths, but are not on the disk.
+  const isDevice = /^\/dev\/(null|zero|u?random|tty)$/.test(path);
+  if (!isDevice && (await ctx.which(path)) === undefined) throw fileError('ENOENT', name);
+  return {
+    kind: 'file',
+    mode: isDevice ? 0o666 : 0o755,
+    sizeBytes: 0,
+    modifiedAtMs: ctx.host.clock.nowMs(),
+  };
 }
 
 /**

@@ -1,12 +1,15 @@
-/** A date as `date -d` reads it: `@seconds`, ISO forms, `now`, `yesterday`, `2 days ago`. In ms; UTC. */
-export function parseDate(text: string, nowMs: number): number | undefined {
+/** A date as `date -d` reads it: `@seconds`, ISO forms, `now`, `yesterday`, `2 days ago`. In ms. `offsetMs` is that of the local zone. */
+export function parseDate(text: string, nowMs: number, offsetMs = 0): number | undefined {
   const trimmed = text.trim();
   const seconds = /^@(-?\d+(?:\.\d+)?)$/.exec(trimmed);
   if (seconds !== null) return Number(seconds[1]) * 1000;
   const relative = parseRelative(trimmed.toLowerCase(), nowMs);
   if (relative !== undefined) return relative;
-  return parseAbsolute(trimmed, nowMs);
+  const absolute = parseAbsolute(trimmed, nowMs + offsetMs);
+  return absolute === undefined || zones.test(trimmed) ? absolute : absolute - offsetMs;
 }
+
+const zones = /(Z|[-+]\d{2}:?\d{2}|UTC|GMT)$/;
 
 const unitMs = {
   second: 1000,
@@ -43,7 +46,7 @@ function parseAbsolute(text: string, nowMs: number): number | undefined {
     const [hours, minutes, seconds] = [time[1], time[2], time[3] ?? 0].map(Number);
     return midnight + ((hours ?? 0) * 3600 + (minutes ?? 0) * 60 + (seconds ?? 0)) * 1000;
   }
-  const hasZone = /(Z|[-+]\d{2}:?\d{2}|UTC|GMT)$/.test(text);
+  const hasZone = zones.test(text);
   const iso = /^\d{4}-\d{2}-\d{2}( \d{2}:\d{2}.*)?$/.test(text) ? text.replace(' ', 'T') : text;
   const parsed = Date.parse(hasZone ? iso : addUtc(iso));
   return Number.isNaN(parsed) ? undefined : parsed;
