@@ -192,3 +192,23 @@ test('ps shows the columns that -o names, and uptime counts from the oldest proc
   await host.run('sleep 200 & sleep 130; ps -o pid,args -p $!; ps -o comm= -p $!; uptime');
   expect(host.output.join('')).toMatch(/^ +PID COMMAND\n +101 sleep 200\nsleep\n .* up 2 min,/);
 });
+
+test('tar creates the directory that it unpacks into, and cut ignores a delimiter that it does not need', async () => {
+  const script = 'echo a=b > f; tar -cf a.tar f; tar -xf a.tar -C new/dir; cut -d= -c3 new/dir/f';
+  expect(await run(script)).toMatchObject({ status: 0, stdout: 'b\n' });
+});
+
+test.for([
+  ['select x in a; do :; done', 'select: not supported by this shell'],
+  ["trap 'echo x' DEBUG", 'DEBUG: not supported by this shell'],
+  ['set -k', '-k: invalid option'],
+  ['x=a; echo $' + '{x@P}', 'bad substitution'],
+  ["declare -n r='a[1]'", 'invalid variable name for name reference'],
+  ['awk \'BEGIN { FPAT = "x" }\'', 'FPAT is not supported'],
+  ["echo a | grep -P '\\p{Han}'", '\\p is not supported'],
+  ['tar -cf a.tar -C /tmp . -C /usr bin', 'only one -C is supported'],
+])('`%s` is refused, and gives no other result', async ([script = '', message = '']) => {
+  const { status, stdout, stderr } = await run(script);
+  expect(stderr).toContain(message);
+  expect({ stdout, hasFailed: status !== 0 }).toEqual({ stdout: '', hasFailed: true });
+});

@@ -12,8 +12,15 @@ export async function* chunksOf(source: ByteSource): AsyncGenerator<Uint8Array> 
   for (let chunk = await source.read(); chunk !== null; chunk = await source.read()) yield chunk;
 }
 
-/** Returns the lines of a stream without their newlines. Bytes that are no UTF-8 become U+FFFD. */
-export async function* readLines(source: ByteSource, delimiter = '\n'): AsyncGenerator<string> {
+/**
+ * Returns the lines of a stream without their newlines. Bytes that are no UTF-8 become U+FFFD.
+ * `onUnterminated` is called before a last line that has no newline.
+ */
+export async function* readLines(
+  source: ByteSource,
+  delimiter: string | RegExp = '\n',
+  onUnterminated?: () => void,
+): AsyncGenerator<string> {
   const decoder = new TextDecoder();
   let rest = '';
   for (;;) {
@@ -23,6 +30,7 @@ export async function* readLines(source: ByteSource, delimiter = '\n'): AsyncGen
     rest = lines.pop() ?? '';
     yield* lines;
     if (lineLengthMax < rest.length || (chunk === null && rest !== '')) {
+      onUnterminated?.();
       yield rest;
       rest = '';
     }

@@ -3,9 +3,9 @@ import type { ByteSink } from '../../base/program.ts';
 import type { CommandContext } from '../command.ts';
 import { compilePattern } from '../language/pattern.ts';
 import { nullSink } from '../pipe.ts';
-import { LineWriter, readLines } from '../streams.ts';
+import { LineWriter, readLines, toBytes } from '../streams.ts';
 import { forEachInput, type Input, listTree, pathOf, readProgram } from './support/files.ts';
-import { translateRegex } from './support/posix-regex.ts';
+import { regexProblem, translateRegex } from './support/posix-regex.ts';
 import { type Options, ToolError, tool } from './support/tool.ts';
 
 interface Search {
@@ -20,6 +20,8 @@ interface Search {
   /** Of the output. */
   readonly lineEnd: '\n' | '\0';
   readonly errors: ByteSink;
+  /** Whether lines of an earlier file were printed. */
+  hasPrinted: boolean;
 }
 
 export const grep = tool(
@@ -31,25 +33,27 @@ Search for PATTERNS in each FILE.
   -l, --files-with-matches  -L, --files-without-match  -n, --line-number  -s, --no-messages
   -H, --with-filename  -h, --no-filename  -z, --null-data  -Z, --null  -a, --text  -I
   -A, --after-context=NUM  -B, --before-context=NUM  -C, --context=NUM
-  -r, -R, --recursive  --include=GLOB  --exclude=GLOB  --line-buffered  --color, --colour[=WHEN]
-Accepted without effect:  -b`,
+  -r, -R, --recursive  --include=GLOB  --exclude=GLOB  --exclude-dir=GLOB  --line-buffered
+  -b, --byte-offset  --no-group-separator  --color, --colour[=WHEN]`,
   async (ctx, options) => {
     const usage = `Usage: ${ctx.name} [OPTION]... PATTERNS [FILE]...`;
     const { program, operands } = await readProgram(ctx, options, usage);
-    const isRecursive = options.has('r');
-    const names = operands.length === 0 ? [isRecursive ? '.' : '-'] : operands;
+    const names = operands.length === 0 ? [options.has('r') ? '' : '-'] : operands;
+    const hasSeveral = 1 < names.length || (await isTree(ctx, names[0] ?? '', options));
+    const isEmpty = program === '' && options.has('f') && !options.has('e');
     const context = options.number('C', 0);
     const color = options.has('color') ? options.value('color') : 'never';
     const search: Search = {
-      matcher: compile(program.split('\n'), options, baseName(ctx.name)),
+      matcher: isEmpty ? /(?!)/g : compile(program.split('\n'), options, baseName(ctx.name)),
       options,
-      hasNames: options.has('H') || (!options.has('h') && (1 < names.length || isRecursive)),
+      hasNames: options.has('H') || (!options.has('h') && hasSeveral),
       isColored: color === 'always' || (color !== 'never' && ctx.stdout.isTerminal),
       before: options.number('B', context),
       after: options.number('A', context),
       countMax: options.number('m', Number.POSITIVE_INFINITY),
       lineEnd: options.has('z') ? '\0' : '\n',
       errors: ctx.stderr,
+      hasPrinted: false,
     };
     return searchAll(ctx, names, search);
   },
@@ -62,14 +66,20 @@ function compile(patterns: readonly string[], options: Options, name: string): R
   const letter = options.last('E', 'F', 'G', 'P') ?? { egrep: 'E', fgrep: 'F' }[name] ?? 'G';
   const dialect = dialects[letter as keyof typeof dialects];
   try {
-    let source = patterns.map((pattern) => `(?:${translateRegex(pattern, dialect)})`).join('|');
+    const ignoresCase = (pattern: string) => dialect === 'perl' && pattern.startsWith('(?i)');
+    // The longest comes first, so that `-o` prefers it as POSIX does.
+    let source = patterns
+      .toSorted((left, right) => right.length - left.length)
+      .map(
+        (pattern) => `(?:${translateRegex(pattern.slice(ignoresCase(pattern) ? 4 : 0), dialect)})`,
+      )
+      .join('|');
     if (options.has('w')) source = `(?<!\\w)(?:${source})(?!\\w)`;
     if (options.has('x')) source = `^(?:${source})$`;
-    return new RegExp(source, options.has('i') ? 'gi' : 'g');
+    const flags = `gs${options.has('i') || patterns.some(ignoresCase) ? 'i' : ''}${source.includes('(?<kept>)') ? 'd' : ''}`;
+    return new RegExp(source, flags);
   } catch (error) {
-    const isSet = String(error).includes('Unmatched [');
-    const message = isSet ? 'Unmatched [, [^, [:, [., or [=' : 'Invalid regular expression';
-    throw new ToolError(message, { status: 2, cause: error });
+    throw new ToolError(regexProblem(error), { status: 2, cause: error });
   }
 }
 
@@ -100,7 +110,7 @@ async function searchFile(ctx: CommandContext, { name, source }: Input, search: 
   return file.isMatch;
 }
 
-/** Returns the files to search: with `-r` those in the folders. */
+/** Returns the files to search: with `-r` those in the folders. An empty name is the working directory. */
 async function* expandNames(
   ctx: CommandContext,
   names: readonly string[],
@@ -110,15 +120,36 @@ async function* expandNames(
     options.values(id).some((glob) => compilePattern(glob).test(baseName(file)));
   const isChosen = (file: string) =>
     (!options.has('include') || isMatch('include', file)) && !isMatch('exclude', file);
+  const isSkipped = (below: string) =>
+    below
+      .split('/')
+      .slice(0, -1)
+      .some((directory) => isMatch('exclude-dir', directory));
+  async function* filesBelow(name: string): AsyncGenerator<string> {
+    for await (const found of listTree(ctx, name || '.')) {
+      const file = name === '' ? found.slice('./'.length) : found;
+      if (isChosen(file) && !isSkipped(file.slice(name.length))) yield file;
+    }
+  }
   for (const name of names) {
-    const stat = name === '-' ? undefined : await ctx.host.files.stat(pathOf(ctx, name));
-    const isFolder = options.has('r') && stat?.kind === 'directory';
-    if (!isFolder) yield name;
-    for await (const file of isFolder ? listTree(ctx, name) : []) if (isChosen(file)) yield file;
+    if (await isTree(ctx, name, options)) yield* filesBelow(name);
+    else if (name === '-' || isChosen(name)) yield name;
   }
 }
 
+async function isTree(ctx: CommandContext, name: string, options: Options): Promise<boolean> {
+  if (name === '-' || !options.has('r')) return false;
+  return (await ctx.host.files.stat(pathOf(ctx, name || '.')))?.kind === 'directory';
+}
+
 const colors = { match: '01;31', name: '35', number: '32', separator: '36' };
+
+interface Line {
+  readonly text: string;
+  readonly number: number;
+  /** In bytes; counted only for `-b`. */
+  readonly offset: number;
+}
 
 /** Searches the lines of one file and prints what the options ask for. */
 class FileSearch {
@@ -126,7 +157,8 @@ class FileSearch {
   readonly #name: string;
   readonly #writer: LineWriter;
   /** Lines that become context when a match follows. */
-  readonly #held: [string, number][] = [];
+  readonly #held: Line[] = [];
+  #offset = 0;
   #afterLeft = 0;
   #lastPrinted = 0;
   #number = 0;
@@ -141,21 +173,21 @@ class FileSearch {
 
   /** Whether the file counts as a match. */
   get isMatch(): boolean {
-    const { options } = this.#search;
-    return options.has('L') && !options.has('q') ? this.#count === 0 : 0 < this.#count;
+    return 0 < this.#count;
   }
 
   /** Searches the next line. Returns false when no later line can change anything. */
   async take(line: string): Promise<boolean> {
     const { options, matcher, countMax, lineEnd } = this.#search;
-    this.#number++;
+    const place = { text: line, number: ++this.#number, offset: this.#offset };
+    if (options.has('b')) this.#offset += toBytes(line).length + 1;
     this.#isBinary ||= lineEnd === '\n' && !options.has('a') && /[\0\ufffd]/.test(line);
     matcher.lastIndex = 0;
     const isSelected = this.#count < countMax && matcher.test(line) !== options.has('v');
     if (isSelected) this.#count++;
     if (options.has('q', 'l', 'L')) return this.#count === 0;
     if (this.#isBinary) return this.#takeBinary(isSelected);
-    if (!options.has('c')) await this.#show(line, this.#number, isSelected);
+    if (!options.has('c')) await this.#show(place, isSelected);
     return this.#count < countMax || 0 < this.#afterLeft;
   }
 
@@ -173,53 +205,68 @@ class FileSearch {
     const { options, hasNames } = this.#search;
     const name = this.#paint(this.#name, 'name');
     if (options.has('q')) return '';
-    if (options.has('l', 'L')) return this.isMatch ? name + (options.has('Z') ? '\0' : '\n') : '';
+    if (options.has('l', 'L'))
+      return this.isMatch !== options.has('L') ? name + (options.has('Z') ? '\0' : '\n') : '';
     return options.has('c') ? `${hasNames ? `${name}:` : ''}${this.#count}\n` : '';
   }
 
-  async #show(line: string, number: number, isSelected: boolean): Promise<void> {
-    const { before, after } = this.#search;
+  async #show(line: Line, isSelected: boolean): Promise<void> {
+    const { before, after, options, hasPrinted } = this.#search;
     if (isSelected) {
-      const start = this.#held[0]?.[1] ?? number;
-      const isApart = 0 < this.#lastPrinted && this.#lastPrinted < start - 1;
-      if (0 < before + after && isApart) {
+      const start = (this.#held[0] ?? line).number;
+      const isApart = this.#lastPrinted === 0 ? hasPrinted : this.#lastPrinted < start - 1;
+      if (isApart && options.has('A', 'B', 'C') && !options.has('no-group-separator')) {
         await this.#writer.write(`${this.#paint('--', 'separator')}\n`);
       }
-      for (const [text, at] of this.#held.splice(0)) await this.#print(text, at, '-');
-      await this.#print(line, number, ':');
+      for (const held of this.#held.splice(0)) await this.#print(held, '-');
+      await this.#print(line, ':');
       this.#afterLeft = after;
     } else if (0 < this.#afterLeft) {
       this.#afterLeft--;
-      await this.#print(line, number, '-');
+      await this.#print(line, '-');
     } else if (0 < before) {
-      this.#held.push([line, number]);
+      this.#held.push(line);
       if (before < this.#held.length) this.#held.shift();
     }
   }
 
-  async #print(line: string, number: number, mark: ':' | '-'): Promise<void> {
+  async #print({ text, number, offset }: Line, mark: ':' | '-'): Promise<void> {
     const { options, hasNames, matcher, lineEnd, isColored } = this.#search;
     const separator = this.#paint(mark, 'separator');
     const name = hasNames
       ? this.#paint(this.#name, 'name') + (options.has('Z') ? '\0' : separator)
       : '';
-    const head = name + (options.has('n') ? this.#paint(String(number), 'number') + separator : '');
+    const count = (id: string, value: number) =>
+      options.has(id) ? this.#paint(String(value), 'number') + separator : '';
+    const head = name + count('n', number);
     this.#lastPrinted = number;
+    this.#search.hasPrinted = true;
     const hasMatches = mark === ':' && !options.has('v');
     const paintMatch = (match: string) => (match === '' ? '' : this.#paint(match, 'match'));
-    if (!options.has('o')) {
-      const shown = isColored && hasMatches ? line.replace(matcher, paintMatch) : line;
-      await this.#writer.write(head + shown + lineEnd);
-    } else if (hasMatches) {
-      const matches = (line.match(matcher) ?? []).filter((match) => match !== '');
-      await this.#writer.write(matches.map((match) => head + paintMatch(match) + lineEnd).join(''));
-    }
+    const write = (part: string, start: number) => {
+      const at = options.has('b') ? offset + toBytes(text.slice(0, start)).length : 0;
+      return this.#writer.write(head + count('b', at) + part + lineEnd);
+    };
+    if (!options.has('o'))
+      await write(isColored && hasMatches ? text.replace(matcher, paintMatch) : text, 0);
+    else if (hasMatches)
+      for (const { part, start } of matchedParts(text, matcher))
+        await write(paintMatch(part), start);
   }
 
   #paint(text: string, color: keyof typeof colors): string {
     if (!this.#search.isColored) return text;
     return `\u001b[${colors[color]}m\u001b[K${text}\u001b[m\u001b[K`;
   }
+}
+
+/** Returns what `-o` prints: the matches that are not empty, each from its `\K` on. */
+function matchedParts(text: string, matcher: RegExp): { part: string; start: number }[] {
+  matcher.lastIndex = 0;
+  return Array.from(text.matchAll(matcher), (match) => {
+    const start = match.indices?.groups?.['kept']?.[0] ?? match.index;
+    return { part: text.slice(start, match.index + match[0].length), start };
+  }).filter(({ part }) => part !== '');
 }
 
 export { grep as egrep, grep as fgrep };

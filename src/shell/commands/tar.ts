@@ -3,22 +3,38 @@ import { createTar, parseTar, type TarFileInput } from 'nanotar';
 import { directoryName, joinPath, resolvePath } from '../../base/paths.ts';
 import type { CommandContext } from '../command.ts';
 import { formatDate } from '../format/date-format.ts';
+import { compilePattern } from '../language/pattern.ts';
+import { toBytes } from '../streams.ts';
 import { expand, isGzip } from './gzip.ts';
-import { failingWith, forEachName, pathOf, print, readInput, writeFile } from './support/files.ts';
+import {
+  failingWith,
+  forEachName,
+  pathOf,
+  print,
+  readInput,
+  report,
+  writeFile,
+} from './support/files.ts';
 import { modeText } from './support/mode-text.ts';
 import { type Options, ToolError, tool, UsageError } from './support/tool.ts';
 
+/** The header of an entry has no more room, and the library writes no long names. */
+const nameBytesMax = 100;
+
 const archive = tool(
   `-c|-x|-t [OPTION]... [FILE]...
-Make, unpack and list archives.
+Make, unpack and list archives. Unlike GNU tar, -x creates a DIRECTORY that is missing.
   -c, --create  -x, --extract, --get  -t, --list  -f, --file=ARCHIVE  -C, --directory=DIRECTORY
-  -z, --gzip  -v, --verbose  --strip-components=NUMBER
-  -p, --preserve-permissions  -O, --to-stdout  -k, --keep-old-files`,
-  (ctx, options) => {
+  -z, --gzip  -a, --auto-compress  -v, --verbose  --strip-components=NUMBER  --exclude=PATTERN  --wildcards
+  -p, --preserve-permissions  -O, --to-stdout  -k, --keep-old-files
+Accepted without effect:  --no-same-owner  --overwrite`,
+  async (ctx, options) => {
     const modes = ['c', 'x', 't'].filter((letter) => options.has(letter));
     if (modes.length !== 1)
       throw new UsageError("You must specify one of the '-c', '-x' and '-t' options");
-    return options.has('c') ? create(ctx, options) : extract(ctx, options);
+    if (1 < new Set(options.values('C')).size) throw new UsageError('only one -C is supported');
+    const status = await (options.has('c') ? create(ctx, options) : extract(ctx, options));
+    return status === 0 ? 0 : report(ctx, 'Exiting with failure status due to previous errors', 2);
   },
   { errorStatus: 2 },
 );
@@ -33,26 +49,44 @@ export const tar = (ctx: CommandContext): Promise<number> => {
   return archive({ ...ctx, args: [...flags, ...rest] });
 };
 
+/** A pattern of `--exclude` matches from any directory of a name on, and takes everything below it. */
+function isExcluded(name: string, options: Options): boolean {
+  const patterns = options
+    .values('exclude')
+    .flatMap((one) => [one, `*/${one}`, `${one}/*`, `*/${one}/*`]);
+  return patterns.some((pattern) => compilePattern(pattern).test(name));
+}
+
+/** Returns the name under which a file is stored. Throws ToolError. */
+function memberName(name: string, isDirectory: boolean): string {
+  const member = name.replace(/^\/+/, '').replace(/\/$/, '') + (isDirectory ? '/' : '');
+  if (toBytes(member).length <= nameBytesMax) return member;
+  throw new ToolError(`${name}: file name is too long (max ${nameBytesMax}); not dumped`);
+}
+
 async function create(ctx: CommandContext, options: Options): Promise<number> {
   const base = pathOf(ctx, options.value('C') ?? '.');
   const entries: TarFileInput[] = [];
+  const file = options.value('f') ?? '-';
+  const listing = file === '-' ? ctx.stderr : ctx.stdout;
   const add = async (name: string): Promise<void> => {
     await ctx.task.checkpoint();
+    if (isExcluded(name, options)) return;
     const path = resolvePath(base, name);
     const stat = await ctx.host.files.stat(path);
     if (stat === undefined) throw new ToolError(`${name}: Cannot stat: No such file or directory`);
     const isFolder = stat.kind === 'directory';
-    const inside = name.replace(/^\/+/, '').replace(/\/$/, '') + (isFolder ? '/' : '');
-    if (options.has('v')) await ctx.stderr.write(`${inside}\n`);
+    const inside = memberName(name, isFolder);
+    if (options.has('v')) await listing.write(`${name.startsWith('/') ? '/' : ''}${inside}\n`);
     const attrs = {
       mode: (stat.mode & 0o777).toString(8),
       mtime: stat.modifiedAtMs,
       user: 'learner',
     };
     if (!isFolder) {
-      const file = await ctx.host.files.open(path);
-      entries.push({ name: inside, data: await file.read(0, file.sizeBytes), attrs });
-      await file.close();
+      const opened = await ctx.host.files.open(path);
+      entries.push({ name: inside, data: await opened.read(0, opened.sizeBytes), attrs });
+      await opened.close();
       return;
     }
     entries.push({ name: inside, attrs });
@@ -60,10 +94,12 @@ async function create(ctx: CommandContext, options: Options): Promise<number> {
   };
   if (options.operands.length === 0)
     throw new ToolError('Cowardly refusing to create an empty archive');
+  if (options.operands.some((name) => name.startsWith('/')))
+    await report(ctx, "Removing leading `/' from member names");
   const status = await forEachName(ctx, options.operands, add, { failure: 2 });
-  const file = options.value('f') ?? '-';
   const bytes = createTar(entries);
-  const packed = options.has('z') || /\.t?gz$/.test(file) ? gzipSync(bytes) : bytes;
+  const packed =
+    options.has('z') || (options.has('a') && /\.t?gz$/.test(file)) ? gzipSync(bytes) : bytes;
   if (file === '-') await ctx.stdout.write(packed);
   else await writeFile(ctx, file, packed);
   return status;
@@ -72,19 +108,29 @@ async function create(ctx: CommandContext, options: Options): Promise<number> {
 async function extract(ctx: CommandContext, options: Options): Promise<number> {
   const name = options.value('f') ?? '-';
   const bytes = await readInput(ctx, name).catch(failingWith(`${name}: Cannot open`));
-  const entries = parseTar(isGzip(bytes) ? expand(bytes) : bytes);
+  const entries = parseTar(isGzip(bytes) ? expand(bytes) : bytes.slice());
   if (entries.length === 0 && 0 < bytes.length)
     throw new ToolError('This does not look like a tar archive');
-  const folders = options.operands.map((name) => `${name.replace(/\/$/, '')}/`);
-  const isWanted = ({ name: inside }: Parsed) =>
-    folders.length === 0 || folders.some((folder) => `${inside}/`.startsWith(folder));
+  const { operands } = options;
+  const isNamed = (entry: Parsed, operand: string) => {
+    const member = operand.replace(/^\.\/|\/$/g, '');
+    const inside = entry.name.replace(/^\.\//, '');
+    return options.has('wildcards')
+      ? compilePattern(member).test(inside)
+      : member === '.' || `${inside}/`.startsWith(`${member}/`);
+  };
+  const isWanted = (entry: Parsed) =>
+    (operands.length === 0 || operands.some((operand) => isNamed(entry, operand))) &&
+    !isExcluded(entry.name, options);
   for (const entry of entries.filter(isWanted)) {
     await ctx.task.checkpoint();
     const line = options.has('v') ? longLine(ctx, entry) : `${entry.name}\n`;
     if (options.has('t')) await print(ctx, line);
     else await unpack(ctx, entry, options);
   }
-  return 0;
+  const missing = operands.filter((operand) => !entries.some((entry) => isNamed(entry, operand)));
+  for (const operand of missing) await report(ctx, `${operand}: Not found in archive`);
+  return missing.length;
 }
 
 type Parsed = ReturnType<typeof parseTar>[number];
@@ -98,7 +144,7 @@ function longLine(ctx: CommandContext, entry: Parsed): string {
   const time = formatDate('%Y-%m-%d %H:%M', modifiedAtMs);
   const owner = `${ctx.host.user}/${ctx.host.user}`;
   const letters = modeText({ kind, mode: modeOf(entry), sizeBytes: size, modifiedAtMs });
-  return `${letters} ${owner} ${String(size).padStart(9)} ${time} ${name}\n`;
+  return `${letters} ${owner} ${String(size).padStart(Math.max(1, 18 - owner.length))} ${time} ${name}\n`;
 }
 
 async function unpack(ctx: CommandContext, entry: Parsed, options: Options): Promise<void> {
@@ -113,7 +159,7 @@ async function unpack(ctx: CommandContext, entry: Parsed, options: Options): Pro
   // An archive may not write outside of the folder in which it is unpacked.
   if (!`${path}/`.startsWith(base === '/' ? '/' : `${base}/`))
     throw new ToolError(`${name}: Member name contains '..'`);
-  if (options.has('v')) await print(ctx, `${inside}\n`);
+  if (options.has('v')) await print(ctx, `${name}\n`);
   const isFolder = inside.endsWith('/');
   await files.makeDirectory(isFolder ? path : directoryName(path));
   if (isFolder) return;
@@ -121,4 +167,5 @@ async function unpack(ctx: CommandContext, entry: Parsed, options: Options): Pro
     throw new ToolError(`${inside}: Cannot open: File exists`);
   await writeFile(ctx, path, data);
   await attributes?.setMode(path, modeOf(entry));
+  await attributes?.setModifiedAtMs(path, (entry.attrs?.mtime ?? 0) * 1000);
 }

@@ -1,4 +1,4 @@
-import { chunksOf, readText } from '../streams.ts';
+import { chunksOf, readText, toBytes } from '../streams.ts';
 import { forEachInput, forEachName, mapLines, type Output, openOutput } from './support/files.ts';
 import { tool, UsageError } from './support/tool.ts';
 
@@ -55,17 +55,20 @@ Accepted without effect:  -n`,
     if (list === undefined)
       throw new UsageError('you must specify a list of bytes, characters, or fields');
     const ranges = list.split(',').map(readRange);
-    const delimiter = options.value('d') ?? '\t';
+    const delimiter = (options.value('d') ?? '\t') || '\0';
     if (1 < [...delimiter].length) throw new UsageError('the delimiter must be a single character');
-    const keep = (parts: readonly string[]) =>
-      parts.filter(
-        (_, index) =>
-          ranges.some(([from, to]) => from <= index + 1 && index < to) !==
-          options.has('complement'),
-      );
-    const joint = options.value('output-delimiter') ?? delimiter;
+    const isKept = (index: number) =>
+      ranges.some(([from, to]) => from <= index + 1 && index < to) !== options.has('complement');
+    const keep = (parts: readonly string[]) => parts.filter((_, index) => isKept(index));
+    const joint = options.value('output-delimiter') ?? (options.has('f') ? delimiter : '');
+    const first = Math.min(...ranges.map(([from]) => from)) - 1;
+    const startsRange = (index: number) =>
+      first < index && ranges.some(([from]) => from === index + 1);
     return mapLines(ctx, options.operands, (line) => {
-      if (!options.has('f')) return `${keep([...line]).join('')}\n`;
+      if (options.has('b') && joint === '')
+        return `${new TextDecoder().decode(toBytes(line).filter((_, index) => isKept(index)))}\n`;
+      if (!options.has('f'))
+        return `${keep([...line].map((letter, index) => (startsRange(index) ? joint : '') + letter)).join('')}\n`;
       if (line.includes(delimiter)) return `${keep(line.split(delimiter)).join(joint)}\n`;
       return options.has('s') ? '' : `${line}\n`;
     });
@@ -78,6 +81,7 @@ function readRange(text: string): [number, number] {
   if (Number(from || 1) === 0) throw new UsageError('fields are numbered from 1');
   if (from === '' && to === '') throw new UsageError(`invalid field value ‘${text}’`);
   const end = to === '' ? Number.POSITIVE_INFINITY : Number(to);
+  if (end < Number(from)) throw new UsageError('invalid decreasing range');
   return [Number(from || 1), dash === '' ? Number(from) : end];
 }
 

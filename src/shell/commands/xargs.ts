@@ -1,8 +1,7 @@
 import type { CommandContext } from '../command.ts';
 import { emptySource } from '../pipe.ts';
 import { ShellSource } from '../runtime/open-file.ts';
-import { readText } from '../streams.ts';
-import { report } from './support/files.ts';
+import { failingWith, readInputText, report } from './support/files.ts';
 import { type Options, ToolError, tool } from './support/tool.ts';
 
 /** The most arguments in one command line. */
@@ -11,21 +10,25 @@ const argumentsMax = 5000;
 export const xargs = tool(
   `[OPTION]... COMMAND [INITIAL-ARGS]...
 Run COMMAND with arguments read from standard input.
-  -n, --max-args=NUM  -L, --max-lines=NUM  -I, --replace=TEXT  -i  -P, --max-procs=NUM
-  -0, --null  -d, --delimiter=CHARACTER  -r, --no-run-if-empty  -t, --verbose
+  -n, --max-args=NUM  -L, --max-lines=NUM  -I, --replace=TEXT  -i[TEXT]  -P, --max-procs=NUM
+  -0, --null  -d, --delimiter=CHARACTER  -r, --no-run-if-empty  -t, --verbose  -a, --arg-file=FILE
 Accepted without effect:  -s SIZE`,
   async (ctx, options) => {
     const command = options.operands.length === 0 ? ['echo'] : options.operands;
-    const lines = commandLines(command, splitItems(await readText(ctx.stdin), options), options);
+    const file = options.value('a') ?? '-';
+    const text = await readInputText(ctx, file).catch(
+      failingWith(`Cannot open input file ‘${file}’`),
+    );
+    const lines = commandLines(command, splitItems(text, options), options);
     const statuses: number[] = [];
     const runNext = async () => {
       for (let line = lines.shift(); line !== undefined; line = lines.shift()) {
         if (options.has('t')) await ctx.stderr.write(`${line.join(' ')}\n`);
         statuses.push(await runLine(ctx, line));
-        if (statuses.at(-1) === 127) return;
+        if (123 < (statuses.at(-1) ?? 0)) return;
       }
     };
-    const atOnce = Math.min(64, Math.max(1, options.number('P', 1)));
+    const atOnce = Math.min(64, Math.max(1, options.number('P', 1) || 64));
     await Promise.all(Array.from({ length: atOnce }, runNext));
     return Math.max(0, ...statuses);
   },
@@ -39,7 +42,8 @@ async function runLine(ctx: CommandContext, line: readonly string[]): Promise<nu
   if ((await ctx.which(name)) === undefined && !ctx.isBuiltin(name))
     return report(ctx, `${name}: No such file or directory`, 127);
   const status = await ctx.run(line, { stdin: new ShellSource(emptySource) });
-  return status === 0 || status === 126 || status === 127 ? status : 123;
+  if (status === 255) return report(ctx, `${name}: exited with status 255; aborting`, 124);
+  return status === 0 ? 0 : 123;
 }
 
 function splitItems(text: string, options: Options): string[] {
@@ -49,8 +53,14 @@ function splitItems(text: string, options: Options): string[] {
     return items.at(-1) === '' ? items.slice(0, -1) : items;
   }
   if (!options.has('I', 'i', 'L')) return splitQuoted(text);
-  const lines = text.split('\n').map((line) => line.trim());
-  return lines.filter((line) => line !== '');
+  // For `-L`, a blank at the end of a line continues it.
+  const joined = options.has('L') ? text.replace(/[ \t]\n+/g, ' ') : text;
+  const lines = joined.split('\n').filter((line) => line.trim() !== '');
+  return options.has('I', 'i') ? lines.map((line) => unquote(line.trimStart())) : lines;
+}
+
+function unquote(text: string): string {
+  return text.replace(/'([^']*)'|"([^"]*)"|\\([\s\S])/g, '$1$2$3');
 }
 
 function splitQuoted(text: string): string[] {
@@ -58,7 +68,7 @@ function splitQuoted(text: string): string[] {
   const items: string[] = [];
   let at = 0;
   for (let match = token.exec(text); match !== null; match = token.exec(text)) {
-    items.push((match[1] ?? '').replace(/'([^']*)'|"([^"]*)"|\\([\s\S])/g, '$1$2$3'));
+    items.push(unquote(match[1] ?? ''));
     at = token.lastIndex;
   }
   const rest = text.slice(at).trim();
@@ -70,9 +80,10 @@ function splitQuoted(text: string): string[] {
 }
 
 function commandLines(command: readonly string[], items: readonly string[], options: Options) {
-  const replaced = options.value('I') ?? (options.has('i') ? '{}' : undefined);
+  const replaced =
+    options.value('I') ?? (options.has('i') ? options.value('i') || '{}' : undefined);
   if (replaced !== undefined)
-    return items.map((item) => command.map((word) => word.replaceAll(replaced, item)));
+    return items.map((item) => command.map((word) => word.replaceAll(replaced, () => item)));
   if (items.length === 0) return options.has('r') ? [] : [[...command]];
   const size = Math.max(1, options.number('n', options.number('L', argumentsMax)));
   const lines: string[][] = [];
@@ -80,7 +91,7 @@ function commandLines(command: readonly string[], items: readonly string[], opti
     const part = items.slice(at, at + size);
     lines.push([
       ...command,
-      ...(options.has('L') ? part.flatMap((line) => line.split(/\s+/)) : part),
+      ...(options.has('L') && !options.has('0', 'd') ? part.flatMap(splitQuoted) : part),
     ]);
   }
   return lines;

@@ -11,6 +11,7 @@ import {
   isTrue,
   toNumber,
   toText,
+  uninitialized,
 } from './awk-value.ts';
 
 /** Binary operators by how close they bind, the loosest first. A blank stands for concatenation. */
@@ -72,8 +73,7 @@ export class AwkExpressions extends AwkTokens {
     return this.nested(() => {
       const target = this.#ternary();
       const [, operator] = /^([-+*/%^]|\*\*|)=$/.exec(this.peek().text) ?? [];
-      const { store } = target;
-      if (store === undefined || operator === undefined || this.peek().kind !== 'operator')
+      if (target.store === undefined || operator === undefined || this.peek().kind !== 'operator')
         return target;
       this.at++;
       this.skipNewlines();
@@ -81,9 +81,10 @@ export class AwkExpressions extends AwkTokens {
       return computed(async () => {
         const right = await value.evaluate();
         const isPlain = operator === '';
-        const left = isPlain ? 0 : toNumber(await target.evaluate());
+        const place = (await target.locate?.()) ?? target;
+        const left = isPlain ? 0 : toNumber(await place.evaluate());
         const result = isPlain ? right : calculate(operator, left, toNumber(right));
-        await store(result);
+        await place.store?.(result);
         return result;
       });
     });
@@ -171,7 +172,7 @@ export class AwkExpressions extends AwkTokens {
 
   /** Returns a regular expression, or takes any value as the source of one. */
   protected async regexOf(expression: Expression): Promise<RegExp> {
-    return expression.regex ?? this.state.regex(await this.text(expression));
+    return this.state.regex(expression.regex ?? (await this.text(expression)));
   }
 
   #contains(index: readonly Expression[]): Expression {
@@ -216,8 +217,9 @@ export class AwkExpressions extends AwkTokens {
 
   #increment(target: Expression, by: number, isPrefix: boolean): Expression {
     return computed(async () => {
-      const before = toNumber(await target.evaluate());
-      await target.store?.(before + by);
+      const place = (await target.locate?.()) ?? target;
+      const before = toNumber(await place.evaluate());
+      await place.store?.(before + by);
       return isPrefix ? before + by : before;
     });
   }
@@ -232,8 +234,9 @@ export class AwkExpressions extends AwkTokens {
       return computed(() => Promise.resolve(value));
     }
     if (kind === 'regex') {
-      const regex = this.state.regex(text);
-      return { ...truth(() => Promise.resolve(regex.test(this.state.record))), regex };
+      // A wrong expression is an error before the program runs.
+      this.state.regex(text);
+      return { ...truth(async () => this.state.regex(text).test(this.state.record)), regex: text };
     }
     if (kind === 'name') return this.#named(token);
     const isSign = kind === 'operator' || kind === 'keyword';
@@ -249,7 +252,7 @@ export class AwkExpressions extends AwkTokens {
     const [first, second] = list;
     if (first === undefined) throw this.fail(this.peek(-1));
     if (second === undefined)
-      return { evaluate: first.evaluate, ...(first.regex && { regex: first.regex }) };
+      return { evaluate: first.evaluate, ...(first.regex !== undefined && { regex: first.regex }) };
     this.expect('in');
     return this.#contains(list);
   }
@@ -278,14 +281,20 @@ export class AwkExpressions extends AwkTokens {
       };
     }
     const index = this.list(']');
+    if (this.is('[')) throw new AwkError('arrays of arrays are not supported');
+    const locate = async (): Promise<Expression> => {
+      const [array, key] = [this.state.array(name), await this.key(index)];
+      // Looking at an element creates it, as in every awk.
+      if (!array.has(key)) array.set(key, uninitialized);
+      return {
+        evaluate: async () => array.get(key) ?? '',
+        store: async (value) => void array.set(key, value),
+      };
+    };
     return {
-      evaluate: async () => {
-        const [array, key] = [this.state.array(name), await this.key(index)];
-        // Looking at an element creates it, as in every awk.
-        if (!array.has(key)) array.set(key, '');
-        return array.get(key) ?? '';
-      },
-      store: async (value) => void this.state.array(name).set(await this.key(index), value),
+      locate,
+      evaluate: async () => (await locate()).evaluate(),
+      store: async (value) => (await locate()).store?.(value),
     };
   }
 
@@ -336,8 +345,6 @@ export class AwkExpressions extends AwkTokens {
       if (line === undefined) return 0;
       if (target === undefined) state.record = line;
       else await target.store?.(inputValue(line));
-      if (kind === 'command' || source === undefined)
-        state.set('NR', toNumber(state.get('NR')) + 1);
       return 1;
     });
   }

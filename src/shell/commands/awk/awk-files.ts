@@ -7,7 +7,7 @@ import { LineWriter, OutputCollector, readLines, sourceOf } from '../../streams.
 import { type Output, openInput, openOutput } from '../support/files.ts';
 import { unescapeAwk } from './awk-lexer.ts';
 import type { AwkState } from './awk-state.ts';
-import { AwkError, inputValue } from './awk-value.ts';
+import { AwkError, inputValue, toNumber } from './awk-value.ts';
 
 /** The inputs, redirections and commands of an awk program. */
 export class AwkFiles {
@@ -35,7 +35,10 @@ export class AwkFiles {
 
   /** Returns the next record of the main input; undefined at the end. */
   async nextRecord(): Promise<string | undefined> {
-    return (await this.#records.next()).value ?? undefined;
+    const { value } = await this.#records.next();
+    if (value === undefined) return undefined;
+    for (const name of ['NR', 'FNR']) this.#state.set(name, toNumber(this.#state.get(name)) + 1);
+    return value;
   }
 
   /** Ends the current file: `nextfile`. */
@@ -53,7 +56,7 @@ export class AwkFiles {
         continue;
       }
       this.#isSkipping = false;
-      this.#state.set('FILENAME', name === '-' ? '' : name);
+      this.#state.set('FILENAME', name);
       this.#state.set('FNR', 0);
       const input = await openInput(this.ctx, name).catch(
         withErrorText((text, cause): never => {
@@ -74,8 +77,12 @@ export class AwkFiles {
   #split(source: ByteSource): AsyncGenerator<string> {
     const separator = this.#state.text('RS');
     if (separator === '') return paragraphs(source);
-    const records = readLines(source, separator);
-    return separator === '\n' ? records : withoutLastNewline(records);
+    // A group would add its text to the records.
+    const pattern =
+      1 < separator.length
+        ? this.#state.regex(separator).source.replace(/(?<!\\)\((?!\?)/g, '(?:')
+        : undefined;
+    return readLines(source, pattern === undefined ? separator : new RegExp(pattern));
   }
 
   write(text: string): Promise<void> | undefined {
@@ -145,15 +152,4 @@ async function* paragraphs(source: ByteSource): AsyncGenerator<string> {
     else if (0 < lines.length) yield lines.splice(0).join('\n');
   }
   if (0 < lines.length) yield lines.join('\n');
-}
-
-/** With another separator, the newline at the end of the input belongs to no record. */
-async function* withoutLastNewline(records: AsyncGenerator<string>): AsyncGenerator<string> {
-  let held: string | undefined;
-  for await (const record of records) {
-    if (held !== undefined) yield held;
-    held = record;
-  }
-  const last = held?.replace(/\n$/, '') ?? '';
-  if (last !== '') yield last;
 }

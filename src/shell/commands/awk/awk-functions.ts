@@ -1,7 +1,8 @@
 import { formatDate } from '../../format/date-format.ts';
+import { replaceMatches } from '../support/posix-regex.ts';
 import type { AwkFiles } from './awk-files.ts';
-import type { AwkState } from './awk-state.ts';
-import { AwkError, type AwkValue, formatAwk, inputValue } from './awk-value.ts';
+import type { AwkArray, AwkState } from './awk-state.ts';
+import { AwkError, type AwkValue, compareValues, formatAwk, inputValue } from './awk-value.ts';
 
 /** An expression that is ready to run. */
 export interface Expression {
@@ -10,7 +11,10 @@ export interface Expression {
   readonly store?: (value: AwkValue) => Promise<void>;
   /** Of a plain variable, which may be an array. */
   readonly name?: string;
-  readonly regex?: RegExp;
+  /** Of `/…/`. */
+  readonly regex?: string;
+  /** Evaluates an element's subscript once, for operators that read and write. */
+  readonly locate?: () => Promise<Expression>;
 }
 
 /** A function of the program. */
@@ -45,15 +49,16 @@ export const awkFunctions: Readonly<Record<string, Builtin>> = {
   },
   substr: async ({ args, text, number }) => {
     const letters = [...(await text(0))];
-    const start = Math.round(await number(1)) - 1;
-    const end = args[2] === undefined ? letters.length : start + Math.round(await number(2));
-    return letters.slice(Math.max(0, start), Math.max(0, end)).join('');
+    const start = Math.max(0, Math.trunc(await number(1)) - 1);
+    const end = args[2] === undefined ? letters.length : start + Math.trunc(await number(2));
+    return letters.slice(start, Math.max(0, end)).join('');
   },
   index: async ({ text }) => (await text(0)).indexOf(await text(1)) + 1,
   split: async ({ state, args, text }) => {
     const [, target, separator] = args;
     if (target?.name === undefined) throw new AwkError('split: second argument is no array');
-    const by = separator === undefined ? state.text('FS') : (separator.regex ?? (await text(2)));
+    const written = separator === undefined ? state.text('FS') : await text(2);
+    const by = separator?.regex === undefined ? written : state.regex(separator.regex);
     const parts = state.split(await text(0), by);
     const array = state.array(target.name);
     array.clear();
@@ -62,8 +67,32 @@ export const awkFunctions: Readonly<Record<string, Builtin>> = {
   },
   sub: (call) => substitute(call, ''),
   gsub: (call) => substitute(call, 'g'),
-  match: async ({ state, text, regex }) => {
+  gensub: async ({ state, args, text, regex }) => {
+    const [{ source, flags }, template, how] = [await regex(0), await text(1), await text(2)];
+    let count = 0;
+    return replaceMatches(
+      args[3] === undefined ? state.record : await text(3),
+      new RegExp(source, `${flags}g`),
+      (match) => {
+        if (++count !== (Number(how) || 1) && !/^g/i.test(how)) return match[0];
+        return template.replace(/\\(.)|&/gs, (_, letter = '0') =>
+          /\d/.test(letter) ? (match[Number(letter)] ?? '') : letter,
+        );
+      },
+    );
+  },
+  asort: (call) => sortArray(call, (array) => [...array.values()]),
+  asorti: (call) => sortArray(call, (array) => [...array.keys()]),
+  mktime: async ({ text }) => {
+    const [year = 0, month = 1, ...rest] = (await text(0)).trim().split(/\s+/).map(Number);
+    return rest.length < 4 ? -1 : Date.UTC(year, month - 1, ...rest.slice(0, 4)) / 1000;
+  },
+  match: async ({ state, args, text, regex }) => {
     const found = (await regex(1)).exec(await text(0));
+    const groups = args[2]?.name === undefined ? undefined : state.array(args[2].name);
+    groups?.clear();
+    for (const [index, group] of (found ?? []).entries())
+      groups?.set(String(index), inputValue(group ?? ''));
     state.set('RSTART', (found?.index ?? -1) + 1);
     state.set('RLENGTH', found?.[0].length ?? -1);
     return (found?.index ?? -1) + 1;
@@ -97,16 +126,33 @@ export const awkFunctions: Readonly<Record<string, Builtin>> = {
   },
 };
 
-async function substitute(call: Call, flags: '' | 'g'): Promise<number> {
+function sortArray(
+  { state, args }: Call,
+  valuesOf: (array: AwkArray) => AwkValue[],
+): Promise<number> {
+  const [source, target = source] = args.map(({ name }) => name);
+  if (source === undefined || target === undefined || 2 < args.length)
+    throw new AwkError('asort takes one or two arrays');
+  const values = valuesOf(state.array(source)).sort((a, b) => compareValues(a, b, '%.6g'));
+  const array = state.array(target);
+  array.clear();
+  for (const [index, value] of values.entries()) array.set(String(index + 1), value);
+  return Promise.resolve(values.length);
+}
+
+async function substitute(call: Call, scope: '' | 'g'): Promise<number> {
   const { state, args, text, regex } = call;
   const target = args[2];
-  const { source } = await regex(0);
+  const { source, flags } = await regex(0);
   const template = await text(1);
   let count = 0;
   const before = target === undefined ? state.record : await text(2);
-  const after = before.replace(new RegExp(source, flags), (found) => {
+  const after = replaceMatches(before, new RegExp(source, `${flags}g`), ([found]) => {
+    if (scope === '' && count === 1) return found;
     count++;
-    return template.replace(/\\\\&|\\&|&/g, (sign) => (sign === '&' ? found : '&'));
+    return template.replace(/\\\\&|\\&|&/g, (sign) =>
+      sign === '\\&' ? '&' : sign.slice(1, -1) + found,
+    );
   });
   if (count === 0) return 0;
   if (target === undefined) state.record = after;

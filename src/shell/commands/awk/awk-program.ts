@@ -64,7 +64,6 @@ export class AwkProgram extends AwkExpressions {
     ) {
       await files.checkpoint();
       state.record = record;
-      for (const name of ['NR', 'FNR']) state.set(name, toNumber(state.get(name)) + 1);
       const flow = await catching(/^next/, runRules);
       if (flow?.kind === 'nextfile') files.skipFile();
     }
@@ -177,7 +176,7 @@ export class AwkProgram extends AwkExpressions {
       this.at += 4;
       const body = this.#statement();
       return async () => {
-        for (const key of [...this.state.array(array.text).keys()]) {
+        for (const key of this.state.keys(array.text)) {
           this.state.set(variable.text, inputValue(key));
           if (!(await this.#iterate(body))) return;
         }

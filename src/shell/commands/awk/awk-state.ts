@@ -1,5 +1,14 @@
 import { translateRegex } from '../support/posix-regex.ts';
-import { AwkError, type AwkValue, inputValue, toNumber, toText } from './awk-value.ts';
+import {
+  AwkError,
+  type AwkValue,
+  compareValues,
+  inputValue,
+  isTrue,
+  toNumber,
+  toText,
+  uninitialized,
+} from './awk-value.ts';
 
 export type AwkArray = Map<string, AwkValue>;
 
@@ -39,6 +48,8 @@ export class AwkState {
   #record = '';
   /** Undefined until a program asks for a field. */
   #fields: string[] | undefined;
+  /** FS as it was when the record was read. */
+  #separator = ' ';
   #isRecordStale = false;
 
   /** Simplified: as in awk, a program without `srand` gets the same numbers in each run. */
@@ -57,12 +68,16 @@ export class AwkState {
 
   set record(text: string) {
     this.#record = text;
+    this.#separator = this.text('FS');
     this.#fields = undefined;
     this.#isRecordStale = false;
   }
 
   #fieldList(): string[] {
-    this.#fields ??= this.split(this.#record, this.text('FS'));
+    // In a paragraph, a newline always separates fields.
+    this.#fields ??= (this.text('RS') === '' ? this.#record.split('\n') : [this.#record]).flatMap(
+      (line) => this.split(line, this.#separator),
+    );
     return this.#fields;
   }
 
@@ -92,9 +107,17 @@ export class AwkState {
 
   split(text: string, separator: string | RegExp): string[] {
     if (text === '') return [];
-    if (separator === ' ') return text.trim() === '' ? [] : text.trim().split(/[ \t\n]+/);
-    const isPlain = typeof separator !== 'string' || (separator.length < 2 && separator !== '\\');
-    return text.split(isPlain ? separator : this.regex(separator));
+    if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? [];
+    if (typeof separator === 'string' && separator.length < 2) return text.split(separator);
+    const { source, flags } = typeof separator === 'string' ? this.regex(separator) : separator;
+    const parts: string[] = [];
+    let start = 0;
+    for (const { 0: found, index } of text.matchAll(new RegExp(source, `${flags}g`))) {
+      if (found === '') continue;
+      parts.push(text.slice(start, index));
+      start = index + found.length;
+    }
+    return [...parts, text.slice(start)];
   }
 
   /** Throws AwkError. */
@@ -103,7 +126,10 @@ export class AwkState {
     if (known !== undefined) return known;
     try {
       const plain = source.replaceAll('\\/', '/').replaceAll('\\"', '"');
-      const regex = new RegExp(translateRegex(plain, 'extended'));
+      const regex = new RegExp(
+        translateRegex(plain, 'extended', 'awk'),
+        isTrue(this.get('IGNORECASE')) ? 'is' : 's',
+      );
       if (regexesMax < this.#regexes.size) this.#regexes.clear();
       this.#regexes.set(source, regex);
       return regex;
@@ -124,7 +150,7 @@ export class AwkState {
     if (name === 'NF') return this.#fieldList().length;
     const cell = this.cell(name);
     if (cell instanceof Map) throw new AwkError(`can't use array ${name} in scalar context`);
-    return cell instanceof Untyped ? '' : (cell ?? '');
+    return cell instanceof Untyped ? uninitialized : (cell ?? uninitialized);
   }
 
   text(name: string): string {
@@ -132,6 +158,10 @@ export class AwkState {
   }
 
   set(name: string, value: AwkValue): void {
+    if (name === 'FIELDWIDTHS' || name === 'FPAT') throw new AwkError(`${name} is not supported`);
+    if (name === 'IGNORECASE') this.#regexes.clear();
+    // A change of OFS does not reach the fields that were assigned before.
+    if (name === 'OFS') this.#record = this.record;
     if (name === 'NF') this.#setFieldCount(toNumber(value));
     else this.#scope(name).set(name, value);
   }
@@ -145,6 +175,27 @@ export class AwkState {
     const array = cell?.makeArray() ?? new Map<string, AwkValue>();
     scope.set(name, array);
     return array;
+  }
+
+  /** Returns the keys in the order of `for (key in array)`: as `PROCINFO["sorted_in"]` says, or integers in order. */
+  keys(name: string): string[] {
+    const array = this.array(name);
+    const order = toText(this.array('PROCINFO').get('sorted_in') ?? '', '');
+    const [, part, type, direction] = /^@(ind|val)_(str|num|type)_(asc|desc)$/.exec(order) ?? [];
+    const keys = [...array.keys()];
+    if (part === undefined && !/^(@unsorted)?$/.test(order))
+      throw new AwkError(`sort order ${order} is not supported`);
+    if (part === undefined)
+      return keys.every((key) => /^\d+$/.test(key))
+        ? keys.sort((a, b) => Number(a) - Number(b))
+        : keys;
+    const measure = (key: string): AwkValue => {
+      const value = part === 'ind' ? key : (array.get(key) ?? '');
+      if (type === 'type') return value;
+      return type === 'num' ? toNumber(value) : toText(value, '%.6g');
+    };
+    keys.sort((a, b) => compareValues(measure(a), measure(b), '%.6g') || compareValues(a, b, ''));
+    return direction === 'desc' ? keys.reverse() : keys;
   }
 
   /** Returns what a function gets for a variable: arrays by reference, other values as copies. */

@@ -15,6 +15,9 @@ export class NumericText {
 
 export type AwkValue = number | string | NumericText;
 
+/** A variable without a value equals both 0 and "". */
+export const uninitialized = new NumericText('');
+
 const numberPattern = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
 
 /** Returns the value of text from outside, such as a field or an argument. */
@@ -53,7 +56,11 @@ export function compareValues(left: AwkValue, right: AwkValue, format: string): 
 /** awk's sprintf. */
 export function formatAwk(format: string, args: readonly AwkValue[], convert: string): string {
   let next = 0;
-  const take = () => args[next++] ?? '';
+  const take = () => {
+    const value = args[next++];
+    if (value === undefined) throw new AwkError('not enough arguments to satisfy format string');
+    return value;
+  };
   return replaceDirectives(
     format,
     () => toNumber(take()),
@@ -66,8 +73,8 @@ export function formatAwk(format: string, args: readonly AwkValue[], convert: st
         return formatDirective(directive, Number.isFinite(number) ? BigInt(number) : 0n);
       }
       if (/[eEfFgG]/.test(conversion)) return formatDirective(directive, toNumber(value));
-      const isCode = conversion === 'c' && typeof value === 'number';
-      if (isCode) return formatDirective(directive, String.fromCodePoint(value & 0xffff));
+      const isCode = conversion === 'c' && typeof value !== 'string';
+      if (isCode) return formatDirective(directive, String.fromCodePoint(toNumber(value) & 0xffff));
       const text = toText(value, convert);
       return formatDirective(directive, conversion === 'c' ? text.charAt(0) : text);
     },

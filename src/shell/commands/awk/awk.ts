@@ -18,10 +18,10 @@ Scan files for patterns and process them.
     const state = new AwkState();
     const files = new AwkFiles(ctx, state, operands);
     const separator = options.value('F');
-    if (separator !== undefined) state.set('FS', separator === 't' ? '\t' : unescapeAwk(separator));
-    for (const assignment of options.values('v')) files.assign(assignment);
+    if (separator !== undefined) state.set('FS', unescapeAwk(separator));
     setSurroundings(state, ctx, ['awk', ...operands]);
     try {
+      for (const assignment of options.values('v')) files.assign(assignment);
       const run = new AwkProgram(lexAwk(program), state, files).parse().run();
       return await run.finally(() => files.finish());
     } catch (error) {

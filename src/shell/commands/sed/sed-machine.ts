@@ -1,9 +1,8 @@
+import { toBytes } from '../../streams.ts';
+import { replaceMatches } from '../support/posix-regex.ts';
 import type { SedFiles } from './sed-files.ts';
 import type { Substitution } from './sed-replacement.ts';
 import type { SedAddress, SedCommand } from './sed-script.ts';
-
-/** A script that loops without reading a line ends after so many steps. */
-const stepsMax = 10_000_000;
 
 /** What a command leads to: the next one, the one at an index, or the end of the cycle. */
 type Flow = undefined | number | 'end' | 'delete' | 'restart' | 'quit' | 'quit-silent';
@@ -21,7 +20,6 @@ export class SedMachine {
   #lastRegex: RegExp | undefined;
   /** Texts that follow the line. */
   #appended: string[] = [];
-  #steps = 0;
   /** The open ranges, with the line where each began. */
   readonly #ranges = new Map<SedCommand, number>();
 
@@ -29,6 +27,9 @@ export class SedMachine {
     this.#commands = commands;
     this.#isQuiet = isQuiet;
     this.#files = files;
+    // `0,/re/` is open before the first line.
+    for (const command of commands)
+      if (command.from?.kind === 'line' && command.from.number === 0) this.#ranges.set(command, 0);
   }
 
   async run(): Promise<void> {
@@ -42,7 +43,7 @@ export class SedMachine {
       }
       flow = await this.#cycle();
       const isShown = flow === 'end' || flow === 'quit';
-      if (isShown && !this.#isQuiet) await this.#files.write(this.#pattern);
+      if (isShown && !this.#isQuiet) await this.#files.writePattern(this.#pattern);
       await this.#writeAppended();
     }
   }
@@ -50,7 +51,8 @@ export class SedMachine {
   async #cycle(): Promise<Flow> {
     for (let at = 0; at < this.#commands.length; ) {
       const command = this.#commands[at++];
-      if (command === undefined || stepsMax < ++this.#steps) return 'quit';
+      if (command === undefined) break;
+      await this.#files.checkpoint();
       const isSelected = (await this.#isSelected(command)) !== command.isNegated;
       const flow = isSelected ? await this.#execute(command) : command.end;
       if (typeof flow === 'string') return flow;
@@ -109,7 +111,7 @@ export class SedMachine {
         return 'delete';
       case 'D':
         if (!this.#pattern.includes('\n')) return 'delete';
-        this.#pattern = this.#pattern.replace(/^.*\n/, '');
+        this.#pattern = this.#pattern.replace(/^[^\n]*\n/, '');
         return 'restart';
       case 'n':
       case 'N':
@@ -143,6 +145,7 @@ export class SedMachine {
   /** Runs a command after which the next one follows. */
   async #edit({ name, argument, table }: SedCommand): Promise<void> {
     const pattern = this.#pattern;
+    if (/[gGx]/.test(name)) this.#files.terminateLine();
     if (name === 'y')
       this.#pattern = Array.from(pattern, (letter) => table?.get(letter) ?? letter).join('');
     else if (name === 'g') this.#pattern = this.#hold;
@@ -160,15 +163,11 @@ export class SedMachine {
   }
 
   async #write(name: string, argument: string): Promise<void> {
-    if (name === 'l') {
-      const escaped = this.#pattern
-        .replace(/\\/g, '\\\\')
-        .replace(/\t/g, '\\t')
-        .replace(/\n/g, '\\n');
-      return this.#files.write(`${escaped}$`);
-    }
+    if (name === 'l') return this.#files.write(`${visible(this.#pattern)}$`);
+    if (name === 'p' || (name === 'P' && !this.#pattern.includes('\n')))
+      return this.#files.writePattern(this.#pattern);
     const lines: Readonly<Record<string, string>> = {
-      p: this.#pattern,
+      F: this.#files.fileName,
       P: this.#pattern.split('\n', 1)[0] ?? '',
       '=': String(this.#line),
       i: argument,
@@ -178,7 +177,7 @@ export class SedMachine {
   }
 
   async #readNext(name: string): Promise<Flow> {
-    if (name === 'n' && !this.#isQuiet) await this.#files.write(this.#pattern);
+    if (name === 'n' && !this.#isQuiet) await this.#files.writePattern(this.#pattern);
     await this.#writeAppended();
     const line = await this.#files.nextLine();
     // GNU sed prints the pattern space where POSIX would drop it; `n` has printed it already.
@@ -193,18 +192,30 @@ export class SedMachine {
     let count = 0;
     let isChanged = false;
     const regex = this.#regex(substitution.regex);
-    this.#pattern = this.#pattern.replace(regex, (match, ...rest: unknown[]) => {
+    this.#pattern = replaceMatches(this.#pattern, regex, (match) => {
       count++;
-      if (count < occurrence || (!flags.includes('g') && occurrence < count)) return match;
+      if (count < occurrence || (!flags.includes('g') && occurrence < count)) return match[0];
       isChanged = true;
-      return replacement([match, ...rest.map((group) => (typeof group === 'string' ? group : ''))]);
+      return replacement(match);
     });
     this.#hasSubstituted ||= isChanged;
-    if (isChanged && flags.includes('p')) await this.#files.write(this.#pattern);
+    if (isChanged && flags.includes('p')) await this.#files.writePattern(this.#pattern);
     if (isChanged && file !== undefined) await this.#files.writeFile(file, this.#pattern);
   }
 
   async #writeAppended(): Promise<void> {
     for (const text of this.#appended.splice(0)) await this.#files.write(text);
   }
+}
+
+/** Returns text as `l` shows it. Simplified: long lines are not wrapped. */
+function visible(text: string): string {
+  return text.replace(/[^ -[\]-~]/gu, (character) => {
+    const letter = '\\abfnrtv'['\\\x07\b\f\n\r\t\v'.indexOf(character)];
+    const octal = Array.from(
+      toBytes(character),
+      (byte) => `\\${byte.toString(8).padStart(3, '0')}`,
+    );
+    return letter === undefined ? octal.join('') : `\\${letter}`;
+  });
 }

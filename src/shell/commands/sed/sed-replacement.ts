@@ -15,7 +15,7 @@ export type Replacement = (groups: readonly string[]) => string;
 
 /** Reads the replacement of `s`: `&`, `\1`, `\n`, and `\U`, `\L`, `\E`, `\u`, `\l` for upper and lower case. */
 export function parseReplacement(text: string): Replacement {
-  const parts = text.match(/\\[\s\S]|&|[^\\&]+/g) ?? [];
+  const parts = text.match(/\\x[\da-fA-F]{2}|\\[\s\S]|&|[^\\&]+/g) ?? [];
   return (groups) => {
     let result = '';
     /** For all that follows, and for the next letter. */
@@ -34,6 +34,7 @@ export function parseReplacement(text: string): Replacement {
 
 function textOf(part: string, code: string, groups: readonly string[]): string {
   if (/[ULEul]/.test(code)) return '';
+  if (/^\\x../.test(part)) return String.fromCharCode(Number.parseInt(part.slice(2), 16));
   if (part === '&') return groups[0] ?? '';
   if (/\d/.test(code)) return groups[Number(code)] ?? '';
   return code === '' ? part : ({ n: '\n', t: '\t', r: '\r' }[code] ?? code);

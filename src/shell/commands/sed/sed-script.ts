@@ -1,6 +1,6 @@
 import { replaceEscapes } from '../../language/ansi-escapes.ts';
 import { escapeRegex } from '../../language/pattern.ts';
-import { translateRegex } from '../support/posix-regex.ts';
+import { regexProblem, translateRegex } from '../support/posix-regex.ts';
 import { ToolError } from '../support/tool.ts';
 import { parseReplacement, type Substitution } from './sed-replacement.ts';
 
@@ -55,6 +55,12 @@ class SedReader {
       }
     }
     if (0 < open.length) throw this.#fail("unmatched `{'");
+    const labels = commands.filter(({ name }) => name === ':').map(({ argument }) => argument);
+    const lost = commands.find(
+      ({ name, argument }) => /[btT]/.test(name) && argument !== '' && !labels.includes(argument),
+    );
+    if (lost !== undefined)
+      throw new ToolError(`can't find label for jump to \`${lost.argument}'`, 4);
     return commands;
   }
 
@@ -67,11 +73,13 @@ class SedReader {
     if (isRange && to === undefined) throw this.#fail("unexpected `,'");
     const isNegated = this.#skip(/[ \t]*!*[ \t]*/y).includes('!');
     const name = this.#source.charAt(this.#at++);
+    if (from?.kind === 'line' && from.number === 0 && to?.kind !== 'regex')
+      throw this.#fail('invalid usage of line address 0');
     const command = { name, from, to, isNegated, argument: '' };
     if (name === 's') return { ...command, substitution: this.#substitution() };
     if (name === 'y') return { ...command, table: this.#table() };
     if (/[aic]/.test(name)) return { ...command, argument: this.#text() };
-    const argument = [/[:btT]/, /[rw]/, /[qQl]/, /[{=dDgGhHnNpPxz]/].findIndex((kind) =>
+    const argument = [/[:btT]/, /[rw]/, /[qQl]/, /[{=dDFgGhHnNpPxz]/].findIndex((kind) =>
       kind.test(name),
     );
     const pattern = [/[^\n;}]*/y, /[^\n]*/y, /[ \t]*\d*/y, /[ \t]*/y][argument];
@@ -103,32 +111,39 @@ class SedReader {
   #regex(pattern: string, flags: string): RegExp | undefined {
     if (pattern === '') return undefined;
     try {
-      const source = translateRegex(pattern, this.#isExtended ? 'extended' : 'basic');
-      return new RegExp(source, `g${/i/i.test(flags) ? 'i' : ''}${/m/i.test(flags) ? 'm' : ''}`);
+      const source = translateRegex(pattern, this.#isExtended ? 'extended' : 'basic', 'sed');
+      return new RegExp(source, `g${/i/i.test(flags) ? 'i' : ''}${/m/i.test(flags) ? 'm' : 's'}`);
     } catch (error) {
-      throw this.#fail('Invalid regular expression', error);
+      throw this.#fail(regexProblem(error), error);
     }
   }
 
   /** Reads up to an unescaped delimiter. The delimiter itself loses its backslash. */
   #delimited(delimiter: string, message: string, isRegex = true): string {
     const end = escapeRegex(delimiter);
-    const set = isRegex ? '\\[\\^?\\]?[^\\]]*\\]|' : '';
+    const set = isRegex ? '\\[\\^?\\]?(?:\\[:\\w+:\\]|[^\\]\\n])*\\]|' : '';
     const text = this.#skip(new RegExp(`(?:${set}\\\\[\\s\\S]|(?!${end})[^\\\\])*`, 'y'));
     if (!this.#take(delimiter)) throw this.#fail(message);
-    return /[()|{}+?*.[\]^$]/.test(delimiter) ? text : text.replaceAll(`\\${delimiter}`, delimiter);
+    return text.replace(/\\[\s\S]/g, (pair) =>
+      pair === `\\${delimiter}` && delimiter !== '&' ? delimiter : pair,
+    );
   }
 
   #substitution(): Substitution {
     const delimiter = this.#source.charAt(this.#at++);
     const message = "unterminated `s' command";
-    const pattern = this.#delimited(delimiter, message, false);
-    const replacement = parseReplacement(this.#delimited(delimiter, message, false));
-    const flags = this.#skip(/[gpiIM\d]*/y);
+    const pattern = this.#delimited(delimiter, message);
+    const written = this.#delimited(delimiter, message, false);
+    const replacement = parseReplacement(written);
+    const flags = this.#skip(/[gpiImM\d \t]*/y);
     const file = this.#take('w') ? this.#skip(/[^\n]*/y).trim() : undefined;
     if (!/^[\s;}#]?$/.test(this.#source.charAt(this.#at)))
       throw this.#fail("unknown option to `s'");
     const regex = this.#regex(pattern, flags);
+    const groups =
+      regex === undefined ? 9 : (new RegExp(`${regex.source}|`).exec('')?.length ?? 1) - 1;
+    const beyond = written.match(/\\[\s\S]/g)?.find((pair) => groups < Number(pair.charAt(1)));
+    if (beyond !== undefined) throw this.#fail(`invalid reference ${beyond} on \`s' command's RHS`);
     return { regex, replacement, flags, occurrence: Number(/\d+/.exec(flags)?.[0] ?? 1), file };
   }
 
@@ -149,7 +164,10 @@ class SedReader {
     // As in GNU sed, blanks stay after a backslash.
     this.#skip(/[ \t]*(\\([ \t]*\n)?)?/y);
     const text = this.#skip(/(?:[^\\\n]|\\[\s\S]?)*/y);
-    return text.replace(/\\([\s\S]?)/g, '$1');
+    return text.replace(
+      /\\([\s\S]?)/g,
+      (_, letter: string) => ({ n: '\n', t: '\t', r: '\r' })[letter] ?? letter,
+    );
   }
 
   #take(character: string): boolean {

@@ -1,7 +1,7 @@
 import type { CommandContext } from '../../command.ts';
 import { LineWriter, OutputCollector } from '../../streams.ts';
 import { pathOf, readProgram, statOf, writeFile } from '../support/files.ts';
-import { tool } from '../support/tool.ts';
+import { ToolError, tool } from '../support/tool.ts';
 import { SedFiles } from './sed-files.ts';
 import { SedMachine } from './sed-machine.ts';
 import { parseSed } from './sed-script.ts';
@@ -10,7 +10,8 @@ export const sed = tool(
   `[OPTION]... {script} [input-file]...
 Edit text line by line.
   -n, --quiet, --silent  -e, --expression=SCRIPT  -f, --file=FILE  -E, -r, --regexp-extended
-  -i, --in-place[=SUFFIX]  --suffix=SUFFIX  -s, --separate  -z, --null-data  -u, --unbuffered`,
+  -i, --in-place[=SUFFIX]  --suffix=SUFFIX  -s, --separate  -z, --null-data  -u, --unbuffered
+Accepted without effect:  --follow-symlinks`,
   async (ctx, options) => {
     const { program, operands } = await readProgram(ctx, options, 'no script specified');
     const isQuiet = options.has('n') || program.startsWith('#n\n');
@@ -19,15 +20,19 @@ Edit text line by line.
       const files = new SedFiles(ctx, names, { writer, lineEnd: options.has('z') ? '\0' : '\n' });
       const machine = new SedMachine(commands, isQuiet, files);
       await machine.run();
-      await files.finish(options.has('i'));
+      await files.finish();
       return machine.exitStatus || files.status;
     };
-    if (!options.has('i', 's')) return run(operands, new LineWriter(ctx.stdout));
+    if (options.has('i') && operands.length === 0) throw new ToolError('no input files', 4);
+    if (!options.has('i', 's') || operands.length === 0)
+      return run(operands, new LineWriter(ctx.stdout));
     let status = 0;
     for (const name of operands) {
       const output = new OutputCollector();
       const fileStatus = await run([name], new LineWriter(options.has('i') ? output : ctx.stdout));
       status = fileStatus || status;
+      if (output.isCut)
+        throw new ToolError(`couldn't edit ${name}: the result is larger than 64 MiB`, 4);
       if (options.has('i') && fileStatus !== 2)
         await replaceFile(ctx, name, output.text, options.value('suffix') ?? options.value('i'));
     }
