@@ -1,7 +1,7 @@
 import type { DirectoryEntry, FileErrorCode, FileStat } from '../base/file-system.ts';
 import type { SocketAddress } from '../base/network.ts';
 import type { ProcessInfo, Signal } from '../base/program.ts';
-import type { MachineSpace } from '../shell/shell-host.ts';
+import type { MachineSpace, SocketInfo } from '../shell/shell-host.ts';
 import type { DiskState } from './disk/disk-state.ts';
 import type { TerminalSize } from './provider.ts';
 
@@ -48,6 +48,7 @@ export interface SystemCalls {
   connect(a: { attempt: number; address: SocketAddress }): OpenConnection;
   cancelConnect(a: { attempt: number }): void;
   connectionClosed(a: { connection: number }): void;
+  sockets(a: Record<never, never>): readonly SocketInfo[];
   resolveHost(a: { host: string }): string;
   /** Fails with NetworkError (ENOTFOUND, EHOSTUNREACH): may this process reach that machine now? */
   checkReachable(a: { machine: string }): void;

@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { Disposable } from '../base/disposable.ts';
 import type { FileSystem } from '../base/file-system.ts';
-import type { Network } from '../base/network.ts';
+import type { Network, SocketAddress } from '../base/network.ts';
 import type { ByteSink, ByteSource, ExitCode, Processes, Signal } from '../base/program.ts';
 import type { Random } from '../base/random.ts';
 import type { Scheduler } from '../base/scheduler.ts';
@@ -63,8 +63,19 @@ export interface ShellHost {
   onSignal(handler: (signal: Signal) => void): Disposable;
   /** For `df`, `free` and `top`. Absent where the host does not count. */
   space?(): Promise<MachineSpace>;
+  /** For `netstat`, `ss` and `lsof`: the listening sockets, then the connected ones. */
+  sockets?(): Promise<readonly SocketInfo[]>;
+  /** Returns the IP address of a name. Rejects with NetworkError (ENOTFOUND). */
+  resolveHost?(name: string): Promise<string>;
   /** Returns topics for completion after `--topic`. The shell waits at most 500 ms. */
   completeTopics?(): Promise<readonly string[]>;
+}
+
+export interface SocketInfo {
+  readonly pid: number;
+  readonly local: SocketAddress;
+  /** Absent for a socket that listens. */
+  readonly peer?: SocketAddress;
 }
 
 export interface MachineSpace {
@@ -173,12 +184,14 @@ export interface AdoptedProcess extends Disposable {
   readonly pid: number;
 }
 
-/** The other machines of the lab, for ssh and scp. */
+/** The other machines of the lab, for ssh, scp and rsync. */
 export interface Machines {
   /** Names of all machines, this one included. */
   readonly names: readonly string[];
   /** Rejects with NetworkError: ENOTFOUND, EHOSTUNREACH where the network is cut, ECONNREFUSED. */
   files(machine: string): Promise<FileSystem>;
+  /** Absent where the host keeps neither modes nor times. Rejects as `files` does. */
+  attributes?(machine: string): Promise<FileAttributes>;
   /**
    * Starts a program on another machine, `/bin/bash` (a shell) among them, with the machine's own
    * environment under `command.env`. Streams and terminal as with `spawn`. Rejects as `files` does.

@@ -12,6 +12,7 @@ type Calls = Pick<
   | 'connect'
   | 'cancelConnect'
   | 'connectionClosed'
+  | 'sockets'
   | 'resolveHost'
   | 'checkReachable'
 >;
@@ -33,6 +34,7 @@ export function networkCalls(kernel: KernelServices, process: KernelProcess): Ha
     },
     cancelConnect: ({ attempt }) => process.attempts.get(attempt)?.(),
     connectionClosed: ({ connection }) => switchboard.closed(process, connection),
+    sockets: () => switchboard.socketsOn(process.machine),
     resolveHost: ({ host }) => switchboard.resolve(process.machine, host),
     checkReachable({ machine }) {
       if (!kernel.machines.has(machine)) {

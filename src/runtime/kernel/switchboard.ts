@@ -1,4 +1,5 @@
 import { NetworkError, type SocketAddress } from '../../base/network.ts';
+import type { SocketInfo } from '../../shell/shell-host.ts';
 import { observerAddress, observerName } from '../observer.ts';
 import type { Port } from '../port.ts';
 import type { LinkFault, LinkRequest, LinkState, OpenConnection } from '../system-calls.ts';
@@ -209,6 +210,25 @@ export class Switchboard {
       .flat()
       .filter(({ endpoint }) => endpoint.machine === machine)
       .map(({ host, port }) => ({ host, port }));
+  }
+
+  /** The sockets of a machine's processes, the listening ones first. */
+  socketsOn(machine: string): readonly SocketInfo[] {
+    const listening = [...this.#listening.values()]
+      .flat()
+      .map(({ endpoint, host, port }) => ({ endpoint, local: { host, port } }));
+    const connected = [...this.#established.values()].flatMap(
+      ({ client, server, local, remote, open }) =>
+        [
+          { endpoint: client, local, peer: remote },
+          { endpoint: server, local: remote, peer: local },
+        ].filter(({ endpoint }) => open.has(endpoint)),
+    );
+    return [...listening, ...connected].flatMap(({ endpoint, ...addresses }) =>
+      endpoint.machine === machine && endpoint.identity
+        ? { pid: endpoint.identity.pid, ...addresses }
+        : [],
+    );
   }
 
   #change(from: string, to: string, change: Partial<LinkState>): void {

@@ -1,5 +1,5 @@
 import { type Disposable, toDisposable } from '../../base/disposable.ts';
-import { FileError, type FileSystem } from '../../base/file-system.ts';
+import { FileError } from '../../base/file-system.ts';
 import {
   BrokenPipeError,
   type ByteSink,
@@ -15,6 +15,7 @@ import type {
   Machines,
   ShellHost,
   ShellProcesses,
+  SocketInfo,
   SpawnCommand,
   Terminal,
 } from '../../shell/shell-host.ts';
@@ -102,6 +103,14 @@ export class ProcessShellHost implements ShellHost {
     return this.#context.kernel.call('space', {});
   }
 
+  sockets(): Promise<readonly SocketInfo[]> {
+    return this.#context.kernel.call('sockets', {});
+  }
+
+  resolveHost(host: string): Promise<string> {
+    return this.#context.kernel.call('resolveHost', { host });
+  }
+
   /** Every program has a file in PATH. */
   resolveExecutable(): undefined {
     return undefined;
@@ -121,18 +130,28 @@ export class ProcessShellHost implements ShellHost {
     });
   }
 
+  /** Returns the name of the machine that `localhost` or an IP address stands for. */
+  async #machineAt(host: string): Promise<string> {
+    if (host === 'localhost' || host === '127.0.0.1') return this.hostname;
+    const { machines } = this.#context.start;
+    const addresses = await Promise.all(machines.map((name) => this.resolveHost(name)));
+    return machines[addresses.indexOf(host)] ?? host;
+  }
+
   #machines(): Machines {
     const { kernel, start, outbox, backlog } = this.#context;
+    const reach = async (host: string): Promise<string> => {
+      const machine = start.machines.includes(host) ? host : await this.#machineAt(host);
+      await kernel.call('checkReachable', { machine });
+      return machine;
+    };
+    const files = async (host: string): Promise<FileClient> =>
+      new FileClient(kernel, { machine: await reach(host), outbox, backlog });
     return {
       names: start.machines,
-      async files(machine): Promise<FileSystem> {
-        await kernel.call('checkReachable', { machine });
-        return new FileClient(kernel, { machine, outbox, backlog });
-      },
-      spawn: async (machine, command) => {
-        await kernel.call('checkReachable', { machine });
-        return spawnChild(this.#context, command, machine);
-      },
+      files,
+      attributes: files,
+      spawn: async (host, command) => spawnChild(this.#context, command, await reach(host)),
     };
   }
 }

@@ -126,7 +126,7 @@ export async function* copyTree(
   yield { path: to, stat };
 }
 
-async function copyFile(place: CopyPlace, from: string, to: string): Promise<void> {
+export async function copyFile(place: CopyPlace, from: string, to: string): Promise<void> {
   const source = await place.from.open(from);
   const target = place.to.create(to);
   try {

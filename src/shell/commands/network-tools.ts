@@ -2,8 +2,8 @@ import { errorText, withErrorText } from '../../base/error-text.ts';
 import { sleep } from '../../base/scheduler.ts';
 import type { CommandContext } from '../command.ts';
 import { openSocket, type SocketStream } from '../socket-stream.ts';
-import { chunksOf } from '../streams.ts';
-import { print } from './support/files.ts';
+import { chunksOf, readLines } from '../streams.ts';
+import { failingWith, print } from './support/files.ts';
 import { ToolError, tool } from './support/tool.ts';
 
 export const nc = tool(
@@ -33,6 +33,51 @@ Accepted without effect:  -l  -n  -k  -p PORT`,
   },
 );
 
+/** Simplified: there is no negotiation and no command mode. A line with Ctrl-] ends the connection. */
+export const telnet = tool(
+  `HOST PORT
+Connect to a port, and exchange lines with the program that listens there.
+To leave, press Ctrl-] and Enter, or Ctrl-C.`,
+  async (ctx, { operands }) => {
+    const [host, port = '23'] = operands;
+    if (host === undefined) throw new ToolError('usage: telnet HOST PORT');
+    if (!/^\d+$/.test(port) || 65_535 < Number(port))
+      throw new ToolError(`${port}: bad port number`);
+    const address = await ctx.host.resolveHost?.(host).catch(failingWith(host));
+    await print(ctx, `Trying ${address ?? host}...\n`);
+    const limits = { timeoutMs: 30_000, signal: ctx.task.abortSignal };
+    const socket = await openSocket(ctx.host.network, { host, port: Number(port) }, limits).catch(
+      failingWith('Unable to connect to remote host'),
+    );
+    try {
+      await print(ctx, `Connected to ${host}.\nEscape character is '^]'.\n`);
+      const received = printAnswer(ctx, socket).catch(withErrorText(() => undefined));
+      const hasLeft = await Promise.race([received, sendLines(ctx, socket, received)]);
+      await ctx.stderr.write(
+        hasLeft ? 'Connection closed.\n' : 'Connection closed by foreign host.\n',
+      );
+      return 0;
+    } finally {
+      socket.dispose();
+    }
+  },
+);
+
+/** Returns true at a line with the escape character. After the last line, it waits for the answer. */
+async function sendLines(
+  ctx: CommandContext,
+  socket: SocketStream,
+  received: Promise<unknown>,
+): Promise<boolean> {
+  for await (const line of readLines(ctx.stdin)) {
+    if (line.includes('\x1d')) return true;
+    await socket.write(`${line}\r\n`);
+  }
+  socket.end();
+  await received;
+  return false;
+}
+
 /** Sends standard input and prints the answer, until the other side ends the connection. */
 async function exchange(ctx: CommandContext, socket: SocketStream): Promise<void> {
   const send = async () => {
@@ -40,6 +85,10 @@ async function exchange(ctx: CommandContext, socket: SocketStream): Promise<void
     socket.end();
   };
   send().catch(() => undefined);
+  await printAnswer(ctx, socket);
+}
+
+async function printAnswer(ctx: CommandContext, socket: SocketStream): Promise<void> {
   const answer = { isTerminal: false, read: () => ctx.task.race(socket.read()) };
   for await (const chunk of chunksOf(answer)) await ctx.stdout.write(chunk);
 }

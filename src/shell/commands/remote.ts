@@ -3,6 +3,7 @@ import type { FileSystem } from '../../base/file-system.ts';
 import { baseName, joinPath, resolvePath } from '../../base/paths.ts';
 import type { CommandContext } from '../command.ts';
 import { emptySource } from '../pipe.ts';
+import type { FileAttributes } from '../shell-host.ts';
 import { copyTree } from './copy.ts';
 import { forEachName, pathOf, print } from './support/files.ts';
 import { ToolError, tool } from './support/tool.ts';
@@ -47,8 +48,9 @@ Accepted without effect:  -T  -N  -v  -f  -C  -X  -4  -6`,
   { errorStatus: 255, stopsAtOperand: true },
 );
 
-interface Place {
+export interface Place {
   readonly files: FileSystem;
+  readonly attributes: FileAttributes | undefined;
   readonly path: string;
 }
 
@@ -81,9 +83,15 @@ Accepted without effect:  -v  -C`,
   },
 );
 
-async function placeOf(ctx: CommandContext, name: string): Promise<Place> {
+/** Returns where `path` or `machine:path` is. */
+export async function placeOf(ctx: CommandContext, name: string): Promise<Place> {
+  const { host } = ctx;
   const [, machine, path = ''] = /^(?:[^@/:]*@)?([^/:]+):(.*)$/.exec(name) ?? [];
-  if (machine === undefined) return { files: ctx.host.files, path: pathOf(ctx, name) };
-  const files = await ctx.host.machines.files(machine).catch(cannotReach(machine));
-  return { files, path: resolvePath(`/home/${ctx.host.user}`, path.replace(/^~\/?/, '') || '.') };
+  if (machine === undefined)
+    return { files: host.files, attributes: host.attributes, path: pathOf(ctx, name) };
+  return {
+    files: await host.machines.files(machine).catch(cannotReach(machine)),
+    attributes: await host.machines.attributes?.(machine).catch(cannotReach(machine)),
+    path: resolvePath(`/home/${host.user}`, path.replace(/^~\/?/, '') || '.'),
+  };
 }

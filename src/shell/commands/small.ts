@@ -193,7 +193,11 @@ export const reset: Command = (ctx) => print(ctx, '\u001bc\u001b[3J');
 
 export const hostname = tool(
   '[OPTION]...\nPrint the name of this machine.\n  -s, --short  -f, --fqdn  -i, --ip-address  -I, --all-ip-addresses',
-  (ctx, options) => print(ctx, options.has('i', 'I') ? '127.0.0.1\n' : `${ctx.host.hostname}\n`),
+  async (ctx, options) => {
+    const { host } = ctx;
+    if (!options.has('i', 'I')) return print(ctx, `${host.hostname}\n`);
+    return print(ctx, `${(await host.resolveHost?.(host.hostname)) ?? '127.0.0.1'}\n`);
+  },
 );
 
 export const whoami: Command = (ctx) => print(ctx, `${ctx.host.user}\n`);

@@ -38,29 +38,19 @@ const hints: readonly (Readonly<Record<HintLanguage, string>> & { readonly tools
     zh: '请改用 kafka-server-start.sh -daemon 和 kafka-server-stop.sh。故障演练中请用 svc。',
   },
   {
-    tools: /^(ss|lsof|netstat|telnet)$/,
-    en: 'Use nc -zv worker1 9092 to see whether a port answers, and jps for the programs that run.',
-    zh: '请用 nc -zv worker1 9092 检查端口是否可连，用 jps 查看正在运行的程序。',
-  },
-  {
     tools: /^(apt|apt-get|yum|dnf|brew)$/,
     en: 'Nothing can be installed here. Type a command to see whether the lab has it.',
     zh: '这里不能安装软件。直接输入命令，就知道实验环境有没有它。',
   },
   {
-    tools: /^(rsync|xsync)$/,
-    en: 'Use scp -r DIRECTORY worker2:PATH.',
-    zh: '请改用 scp -r 目录 worker2:路径。',
+    tools: /^xsync$/,
+    en: 'Use rsync -av DIRECTORY worker2:PATH.',
+    zh: '请改用 rsync -av 目录 worker2:路径。',
   },
   {
     tools: /^ssh-(keygen|copy-id)$/,
     en: 'ssh needs no key or password between the machines of the lab.',
     zh: '实验机器之间的 ssh 不需要密钥或密码。',
-  },
-  {
-    tools: /^(ifconfig|ip)$/,
-    en: 'The machines reach each other by name. cat /etc/hosts lists them.',
-    zh: '机器之间用主机名互相访问，cat /etc/hosts 可以查看。',
   },
   {
     tools: /^zk(Server|Cli)\.sh$/,
