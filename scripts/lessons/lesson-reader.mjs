@@ -53,14 +53,19 @@ async function followMarks(step) {
 }
 
 /**
- * Returns the commands of the solution that stand for work in the editor (`sed -i`) or in a web
- * form (`curl`). The text describes such work in words, which this reader cannot follow.
+ * Returns the commands of the solution that stand for work in the editor (`sed -i`), in a web form (`curl`), for a
+ * written answer (`tee`) or for the restart after a save. The text describes these in words, which this reader cannot follow.
  */
 function handwork(lessonId, stepId, lines) {
-  const isHandwork = (line) => /^(sed -i|curl) /.test(line);
-  if (lines.some(isHandwork)) return [];
+  const isEdit = (line) => /^(sed -i|curl) /.test(line);
+  if (lines.some(isEdit)) return [];
   const { steps } = parse(readFileSync(join(root, 'lessons', lessonId, 'lab.yaml'), 'utf8'));
-  return steps[stepId].solution.map(toSolutionCommand).filter(({ run }) => isHandwork(run));
+  const solution = steps[stepId].solution.map(toSolutionCommand);
+  const textLacks = (pattern) => !lines.some((line) => pattern.test(line));
+  const restarts = solution.some(({ run }) => isEdit(run)) && textLacks(/\b(node|pkill) /);
+  const isRestart = (line) => restarts && /^pkill .*; node /.test(line);
+  const isAnswer = (line) => /\| tee ~\/\S+$/.test(line) && textLacks(/tee ~\/|> ~\//);
+  return solution.filter(({ run }) => isEdit(run) || isRestart(run) || isAnswer(run));
 }
 
 /** Clicks Run and waits for the next prompt. Programs and further terminals run beside the text. */
