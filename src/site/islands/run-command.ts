@@ -1,4 +1,3 @@
-import { labWanted, commandRun } from './page-signals.ts';
 import { fill } from '../../ui/translate.ts';
 import type { CommandResult, RunOutcome, TerminalCommand } from '../lab/running-lab.ts';
 import { isSetupLine } from '../lab/terminal/shell-place.ts';
@@ -6,6 +5,7 @@ import type { LabHandle } from './lab-handle.ts';
 import { isLabOpen, isSheet } from './lab-view.ts';
 import type { LessonContext } from './lesson-context.ts';
 import { allBefore, marksOf } from './marks.ts';
+import { commandRun, labWanted } from './page-signals.ts';
 import { terminalOf } from './terminal-of.ts';
 
 interface CommandRun {
@@ -20,7 +20,8 @@ interface CommandRun {
 const linesMax = 12;
 /** Shorter commands get no Stop button, so that a double click cannot hit it. */
 const stoppableMs = 1200;
-const interrupted = 130;
+/** The statuses after SIGINT, SIGKILL and SIGTERM. Lessons send these on purpose. */
+const stopped = [130, 137, 143];
 
 /** Runs a command of the text. What the learner has to know or decide stands below it. */
 export async function runCommand(run: CommandRun, wish?: 'interrupt' | 'elsewhere'): Promise<void> {
@@ -86,7 +87,7 @@ async function showProgress(
   if (!badge.isConnected) return ended;
   if (stop === document.activeElement) focusRun(command);
   if (ended.status === 0) show('passed', text.commandDone);
-  else if (ended.status === interrupted) show('stopped', text.commandStopped);
+  else if (stopped.includes(ended.status)) show('stopped', text.commandStopped);
   else show('failed', fill(text.commandFailed, { status: ended.status }));
   return ended;
 }

@@ -136,7 +136,7 @@ function Offer({ file, context: { text, words } }: FileProps): VNode | null {
   };
   if (0 < version.value && diff !== undefined) {
     return (
-      <p class="lab-note diff-bar">
+      <p class="lab-note diff-bar is-floating">
         <span role="status">
           {fill(text.fileChanged, { added: diff.added, removed: diff.removed })}
         </span>
