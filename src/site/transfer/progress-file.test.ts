@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readProgressFile, writeProgressFile } from './progress-file.ts';
 
@@ -36,4 +37,14 @@ test.each([
   ['over the limit', 'tooLarge', new Uint8Array(32 * 2 ** 20 + 1)],
 ])('a file that is %s is refused as %s', async (_, reason, content) => {
   await expect(read(content)).rejects.toMatchObject({ reason });
+});
+
+test('a file that f787ccfa has exported is read whole', async () => {
+  const exported = readFileSync(new URL('testdata/progress-f787ccfa.json', import.meta.url));
+  expect(await read(exported)).toEqual({
+    '01-performance/01-first-run': {
+      passedAtMs: { broker: 1798352656550, topic: 1798352659382 },
+      files: { worker1: { '/home/learner/notes.txt': '我的笔记\n' } },
+    },
+  });
 });
