@@ -1,4 +1,5 @@
 import { storageName } from '../site-url.ts';
+import { readItem, storeItem } from '../work/stored-item.ts';
 
 /**
  * What a browser keeps about its class: the token, the learner's id, the user name in the cluster, the other servers,
@@ -40,18 +41,9 @@ export function storeClassToken(token: string | undefined): void {
 }
 
 export function readClassItem(item: ClassItem): string | undefined {
-  try {
-    return localStorage.getItem(storageName(`classroom-${item}`)) ?? undefined;
-  } catch {
-    return undefined;
-  }
+  return readItem(storageName(`classroom-${item}`));
 }
 
 export function storeClassItem(item: ClassItem, value: string | undefined): void {
-  try {
-    if (value === undefined) localStorage.removeItem(storageName(`classroom-${item}`));
-    else localStorage.setItem(storageName(`classroom-${item}`), value);
-  } catch {
-    // Without storage, the learner has to join again after a reload.
-  }
+  storeItem(storageName(`classroom-${item}`), value);
 }

@@ -2,6 +2,7 @@ import { withPassedStep } from '../../course/progress.ts';
 import { type FaultId, faultIds, findSeed, parseSeed, seedMax } from '../../drills/seed.ts';
 import { storageName } from '../site-url.ts';
 import { changeProgress, readProgress } from '../work/progress-store.ts';
+import { readItem, storeItem } from '../work/stored-item.ts';
 import { solvedPlace } from './solved-place.ts';
 
 const nextKey = storageName('seed:drills/next');
@@ -22,17 +23,9 @@ export function randomSeed(faults: readonly FaultId[] = []): number {
 
 /** Returns the drill that the page opens if its address names none. */
 export function readNextSeed(): number | undefined {
-  try {
-    return parseSeed(localStorage.getItem(nextKey) ?? '');
-  } catch {
-    return undefined;
-  }
+  return parseSeed(readItem(nextKey) ?? '');
 }
 
 export function storeNextSeed(seed: number): void {
-  try {
-    localStorage.setItem(nextKey, String(seed));
-  } catch {
-    // Without storage, the address still has the seed.
-  }
+  storeItem(nextKey, String(seed));
 }

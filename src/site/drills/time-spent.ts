@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { storageName } from '../site-url.ts';
+import { readItem, storeItem } from '../work/stored-item.ts';
 import { lessonIdOf } from './drill-lesson.ts';
 import { visit } from './visit.ts';
 
@@ -13,18 +14,10 @@ export function countTime(isOnCall: () => boolean): void {
   setInterval(() => {
     if (document.hidden || !isOnCall()) return;
     secondsSpent.value += 1;
-    try {
-      localStorage.setItem(key, String(secondsSpent.value));
-    } catch {
-      // Without storage, the time starts again with the page.
-    }
+    storeItem(key, String(secondsSpent.value));
   }, 1000);
 }
 
 function readSeconds(): number {
-  try {
-    return Math.max(0, Number.parseInt(localStorage.getItem(key) ?? '', 10) || 0);
-  } catch {
-    return 0;
-  }
+  return Math.max(0, Number.parseInt(readItem(key) ?? '', 10) || 0);
 }

@@ -1,3 +1,5 @@
+import { storeItem } from '../work/stored-item.ts';
+
 /** Connects the header's menu, search and language links. All but the search also work without script. */
 export function connectSiteBar(): void {
   const menu = document.querySelector<HTMLDetailsElement>('[data-site-menu]');
@@ -45,9 +47,5 @@ function connectSearch(): void {
 
 /** `public/appearance.js` opens the start page in this language. */
 function rememberLanguage(lang: string): void {
-  try {
-    localStorage.setItem('language', lang);
-  } catch {
-    // Without storage, the browser's language decides.
-  }
+  storeItem('language', lang);
 }

@@ -1,3 +1,4 @@
+import { storeItem } from '../work/stored-item.ts';
 import { keepingPlace } from './keep-place.ts';
 
 const [minPercent, maxPercent] = [25, 70];
@@ -15,11 +16,7 @@ export function connectTextDivider(): void {
     keepingPlace(() => document.documentElement.style.setProperty('--split', `${bounded}%`));
     // The style sheet keeps 400 px for the text and 80 columns for the lab.
     show(percentNow());
-    try {
-      localStorage.setItem('split', String(bounded));
-    } catch {
-      // Without storage the place holds for this page.
-    }
+    storeItem('split', String(bounded));
   };
   divider.addEventListener('focus', () => show(percentNow()));
   divider.addEventListener('pointerdown', (event) => {

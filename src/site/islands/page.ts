@@ -1,9 +1,10 @@
-import { appearanceChanged } from './page-signals.ts';
 import { removeEndedDisks } from '../../runtime/disk/disk-leftovers.ts';
 import { readClassToken } from '../classroom/class-token.ts';
 import { connectSiteBar } from '../frame/site-bar.ts';
 import { isConfined } from '../playground/confinement.ts';
+import { storeItem } from '../work/stored-item.ts';
 import { keepForOffline } from './offline.ts';
+import { appearanceChanged } from './page-signals.ts';
 import { watchForUpdate } from './update-notice.ts';
 
 const root = document.documentElement;
@@ -11,11 +12,7 @@ const root = document.documentElement;
 document.querySelector('[data-appearance-toggle]')?.addEventListener('click', () => {
   const appearance = isDark() ? 'light' : 'dark';
   root.dataset['appearance'] = appearance;
-  try {
-    localStorage.setItem('appearance', appearance);
-  } catch {
-    // Without storage, the choice is kept only for this page.
-  }
+  storeItem('appearance', appearance);
   appearanceChanged.send();
 });
 

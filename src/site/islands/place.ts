@@ -1,4 +1,5 @@
 import { storageName } from '../site-url.ts';
+import { readItem, storeItem } from '../work/stored-item.ts';
 import { watchCurrentStep } from './current-step.ts';
 import type { LessonContext } from './lesson-context.ts';
 
@@ -27,17 +28,9 @@ export function readLastLesson(): string {
 }
 
 function read(key: string): string {
-  try {
-    return localStorage.getItem(storageName(key)) ?? '';
-  } catch {
-    return '';
-  }
+  return readItem(storageName(key)) ?? '';
 }
 
 function store(key: string, step: string): void {
-  try {
-    localStorage.setItem(storageName(key), step);
-  } catch {
-    // Without storage, the lesson opens at its beginning.
-  }
+  storeItem(storageName(key), step);
 }

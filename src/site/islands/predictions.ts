@@ -1,4 +1,3 @@
-import { runsChanged, failoverMeasured, stepChecked } from './page-signals.ts';
 import {
   measureCheck,
   measureRuns,
@@ -6,7 +5,9 @@ import {
   type PredictionState,
 } from '../../course/prediction.ts';
 import { storageName } from '../site-url.ts';
+import { readJsonItem, storeItem } from '../work/stored-item.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { failoverMeasured, runsChanged, stepChecked } from './page-signals.ts';
 import { readRuns } from './run-store.ts';
 
 /** Asks for a guess, then shows it beside the result of the learner's own run. */
@@ -69,12 +70,7 @@ function connectPrediction(
 }
 
 function read(key: string): PredictionState | undefined {
-  try {
-    const kept: unknown = JSON.parse(localStorage.getItem(storageName(key)) ?? 'null');
-    return isState(kept) ? kept : undefined;
-  } catch {
-    return undefined;
-  }
+  return readJsonItem(storageName(key), isState);
 }
 
 function isState(value: unknown): value is PredictionState {
@@ -82,9 +78,5 @@ function isState(value: unknown): value is PredictionState {
 }
 
 function write(key: string, state: PredictionState): void {
-  try {
-    localStorage.setItem(storageName(key), JSON.stringify(state));
-  } catch {
-    // The storage is full or blocked. The guess is kept until the reader leaves the page.
-  }
+  storeItem(storageName(key), JSON.stringify(state));
 }

@@ -1,6 +1,7 @@
-import { runsChanged } from './page-signals.ts';
 import type { PerfRun } from '../../course/perf-run.ts';
 import { storageName } from '../site-url.ts';
+import { readJsonItem, storeItem } from '../work/stored-item.ts';
+import { runsChanged } from './page-signals.ts';
 
 const runsMax = 40;
 
@@ -9,11 +10,7 @@ export type KeptRun = PerfRun & { readonly endedAtMs: number };
 
 /** Returns the stored runs of a lesson, oldest first. */
 export function readRuns(lessonId: string): KeptRun[] {
-  try {
-    return JSON.parse(localStorage.getItem(storageName(`runs:${lessonId}`)) ?? '[]');
-  } catch {
-    return [];
-  }
+  return readJsonItem<KeptRun[]>(storageName(`runs:${lessonId}`), Array.isArray) ?? [];
 }
 
 export function addRun(lessonId: string, run: PerfRun): void {
@@ -29,10 +26,6 @@ export function clearRuns(lessonId: string, kind?: PerfRun['kind']): void {
 }
 
 function write(lessonId: string, runs: readonly KeptRun[]): void {
-  try {
-    localStorage.setItem(storageName(`runs:${lessonId}`), JSON.stringify(runs));
-  } catch {
-    // The storage is full or blocked. The charts show the runs that were stored before.
-  }
+  storeItem(storageName(`runs:${lessonId}`), JSON.stringify(runs));
   runsChanged.send();
 }

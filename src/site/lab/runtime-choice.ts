@@ -1,6 +1,7 @@
 import type { SandboxProvider } from '../../runtime/provider.ts';
 import { readClassToken } from '../classroom/class-token.ts';
 import { isConfined } from '../playground/confinement.ts';
+import { readItem, storeItem } from '../work/stored-item.ts';
 
 export type Runtime = SandboxProvider['kind'];
 
@@ -22,19 +23,11 @@ export function chooseRuntime(runtime: Runtime): void {
   const url = new URL(location.href);
   url.searchParams.set('runtime', runtime);
   history.replaceState(history.state, '', url);
-  try {
-    localStorage.setItem('provider', runtime);
-  } catch {
-    // Without storage, the choice applies only to this page.
-  }
+  storeItem('provider', runtime);
 }
 
 function storedRuntime(): Runtime | undefined {
-  try {
-    return toRuntime(localStorage.getItem('provider'));
-  } catch {
-    return undefined;
-  }
+  return toRuntime(readItem('provider') ?? null);
 }
 
 /** Makes the page's `RuntimeChoice` component work. */

@@ -1,17 +1,10 @@
+import { readItem, storeItem } from '../work/stored-item.ts';
+
 /** Returns whether a flag is set in this browser. */
 export function readFlag(name: string): boolean {
-  try {
-    return localStorage.getItem(name) === 'true';
-  } catch {
-    return false;
-  }
+  return readItem(name) === 'true';
 }
 
 export function storeFlag(name: string, isOn: boolean): void {
-  try {
-    if (isOn) localStorage.setItem(name, 'true');
-    else localStorage.removeItem(name);
-  } catch {
-    // Without storage the choice holds for this page.
-  }
+  storeItem(name, isOn ? 'true' : undefined);
 }

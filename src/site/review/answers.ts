@@ -1,5 +1,6 @@
 import { readFlag, storeFlag } from '../lab/stored-flag.ts';
 import { storageName } from '../site-url.ts';
+import { readJsonItem, storeItem } from '../work/stored-item.ts';
 import { afterCorrectAnswer, type Schedule } from './schedule.ts';
 
 const missedFlag = (question: string) => storageName(`missed:${question}`);
@@ -12,20 +13,16 @@ export function isMissed(question: string): boolean {
 /** Returns undefined for a question that is missed or was never answered. */
 export function readSchedule(question: string): Schedule | undefined {
   if (isMissed(question)) return undefined;
-  try {
-    const { streak, dueAtMs } = JSON.parse(localStorage.getItem(scheduleKey(question)) ?? '{}');
-    return 0 < streak && Number.isFinite(dueAtMs) ? { streak, dueAtMs } : undefined;
-  } catch {
-    return undefined;
-  }
+  return readJsonItem(scheduleKey(question), isSchedule);
 }
 
 export function storeAnswer(question: string, isRight: boolean): void {
   const schedule = afterCorrectAnswer(readSchedule(question), Date.now());
   storeFlag(missedFlag(question), !isRight);
-  try {
-    if (isRight) localStorage.setItem(scheduleKey(question), JSON.stringify(schedule));
-  } catch {
-    // Without storage, no question comes back.
-  }
+  if (isRight) storeItem(scheduleKey(question), JSON.stringify(schedule));
+}
+
+function isSchedule(value: unknown): value is Schedule {
+  const { streak, dueAtMs } = Object(value);
+  return 0 < streak && Number.isFinite(dueAtMs);
 }

@@ -1,4 +1,5 @@
 import { isConfined } from '../../playground/confinement.ts';
+import { readJsonItem, storeItem } from '../../work/stored-item.ts';
 import type { ShellPlace } from '../terminal/shell-place.ts';
 
 export interface KeptScreen extends ShellPlace {
@@ -20,20 +21,12 @@ export function keepScreens(slot: string, screens: KeptScreens): void {
     id,
     { ...screen, text: screen.text.slice(-charactersMax) },
   ]);
-  try {
-    localStorage.setItem(keyOf(slot), JSON.stringify(Object.fromEntries(ends)));
-  } catch {
-    // The storage is full or blocked. The terminals will start empty.
-  }
+  storeItem(keyOf(slot), JSON.stringify(Object.fromEntries(ends)));
 }
 
 /** Returns the stored screens and deletes them. */
 export function takeScreens(slot: string): KeptScreens {
-  try {
-    const kept = localStorage.getItem(keyOf(slot));
-    localStorage.removeItem(keyOf(slot));
-    return kept === null ? {} : JSON.parse(kept);
-  } catch {
-    return {};
-  }
+  const kept = readJsonItem(keyOf(slot), (value): value is KeptScreens => value instanceof Object);
+  storeItem(keyOf(slot), undefined);
+  return kept ?? {};
 }

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { type ITerminalOptions, Terminal } from '@xterm/xterm';
+import { readItem, storeItem } from '../../work/stored-item.ts';
 
 export const fontSizes: readonly number[] = [11, 12, 13, 14, 16, 18, 20];
 const defaultSize = 13;
@@ -11,20 +12,12 @@ export const rowHeight = signal(17);
 
 export function chooseFontSize(size: number): void {
   fontSize.value = size;
-  try {
-    localStorage.setItem(storageKey, String(size));
-  } catch {
-    // Without storage, the size holds for this page.
-  }
+  storeItem(storageKey, String(size));
 }
 
 function storedSize(): number {
-  try {
-    const size = Number(localStorage.getItem(storageKey));
-    return fontSizes.includes(size) ? size : defaultSize;
-  } catch {
-    return defaultSize;
-  }
+  const size = Number(readItem(storageKey));
+  return fontSizes.includes(size) ? size : defaultSize;
 }
 
 export function terminalFont(): ITerminalOptions {
