@@ -15,7 +15,16 @@ export function flowOf({ name, successors }: DescribedNode, edges: readonly Obse
     own.filter(({ to }) => to === end).reduce((sum, { records }) => sum + records, 0);
   // A node usually gives each record to all of its successors.
   const records = Math.max(...(isEnd ? [name] : successors).map(through));
-  return { records, last: own.findLast(({ last }) => last !== '')?.last ?? '' };
+  return { records, last: withPlainWindow(own.findLast(({ last }) => last !== '')?.last ?? '') };
+}
+
+/** Kafka prints a windowed key as `[tea@60000/120000]`. This shows it as `tea@00:01:00`, with the window's start in UTC. */
+export function withPlainWindow(record: string): string {
+  return record.replace(
+    /^\[(.*?)@(\d{1,14})\/\d+\](?=: )/,
+    (_, key: string, startMs: string) =>
+      `${key}@${new Date(Number(startMs)).toISOString().slice(11, 19)}`,
+  );
 }
 
 /** Operators whose names have several words, by their name in a generated node's name. */
