@@ -33,7 +33,10 @@ export async function readStep(page, lessonId, stepId) {
   const untilMs = performance.now() + checkAgainMs;
   for (;;) {
     const result = await press(step, 'check');
-    if (result.passed || untilMs < performance.now()) return result;
+    if (result.passed) return result;
+    // The commands of a task only help to find its answer.
+    if (definitionOf(lessonId, stepId).ways) return await press(step, 'solve');
+    if (untilMs < performance.now()) return result;
     await pause(readingMs);
   }
 }
@@ -59,13 +62,16 @@ async function followMarks(step) {
 function handwork(lessonId, stepId, lines) {
   const isEdit = (line) => /^(sed -i|curl) /.test(line);
   if (lines.some(isEdit)) return [];
-  const { steps } = parse(readFileSync(join(root, 'lessons', lessonId, 'lab.yaml'), 'utf8'));
-  const solution = steps[stepId].solution.map(toSolutionCommand);
+  const solution = definitionOf(lessonId, stepId).solution.map(toSolutionCommand);
   const textLacks = (pattern) => !lines.some((line) => pattern.test(line));
   const restarts = solution.some(({ run }) => isEdit(run)) && textLacks(/\b(node|pkill) /);
   const isRestart = (line) => restarts && /^pkill .*; node /.test(line);
   const isAnswer = (line) => /\| tee ~\/\S+$/.test(line) && textLacks(/tee ~\/|> ~\//);
   return solution.filter(({ run }) => isEdit(run) || isRestart(run) || isAnswer(run));
+}
+
+function definitionOf(lessonId, stepId) {
+  return parse(readFileSync(join(root, 'lessons', lessonId, 'lab.yaml'), 'utf8')).steps[stepId];
 }
 
 /** Clicks Run and waits for the next prompt. Programs and further terminals run beside the text. */
