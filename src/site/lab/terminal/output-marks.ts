@@ -39,6 +39,8 @@ export class OutputMarks {
     const height = lastRow - firstRow + 1;
     terminal.registerDecoration({ marker, width: terminal.cols, height })?.onRender((element) => {
       element.classList.add('marked-output');
+      // xterm keeps the width that the terminal had when the mark was made.
+      element.style.width = '100%';
       // A letter of the note is at most two columns wide.
       element.dataset['note'] = text.length + 2 * note.length < terminal.cols ? note : '';
     });
