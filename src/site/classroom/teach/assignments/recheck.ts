@@ -45,6 +45,8 @@ interface Program {
 }
 
 const timedOutExitCode = 124;
+/** A lab that cannot load Node or Streams fails just as a broken program does, so it is tested first. */
+const labTest = `echo "import 'brokerlab/streams'; let typed: true;" > /tmp/lab-test.ts && node /tmp/lab-test.ts`;
 
 /** Judges the steps that have a `program` check by the handed-in programs. Rejects if no isolated lab starts. */
 export async function recheck(
@@ -118,6 +120,8 @@ async function runInFreshLab(
     return result;
   };
   const run = async () => {
+    const tested = await reader.exec(labTest, { machine: undefined, timeoutMs: 30_000 });
+    if (tested.exitCode !== 0) throw new Error(tested.stderr);
     for (const [key, text] of own) {
       const { machine, path } = placeOf(key);
       await sandbox.files.write(machine, path, text);
