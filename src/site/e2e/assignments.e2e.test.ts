@@ -1,6 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { writeHandInFile } from '../../classroom/work/hand-in-file.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import {
   ClassPages,
   click,
@@ -107,6 +108,37 @@ test('a learner sees which steps are assigned, and keeps the place in the text w
   await expectInView(heading);
   await click(ada.locator('.class-panel'), 'Close');
   await expectInView(heading);
+
+  ada.removeAllListeners('dialog');
+  const asked = ada.waitForEvent('dialog').then((dialog) => dialog.dismiss().then(() => dialog));
+  await pressInStep(
+    ada.locator('section.step:has([data-assigned])').last().locator('lesson-step'),
+    'solve',
+  );
+  expect((await asked).message()).toContain('can cost you up to 10 points');
+});
+
+test('a hidden mark is scaled with the assignment’s points, and reaches the learner on release', async () => {
+  const pages = await ClassPages.start(browser);
+  const owner = await assignLate(pages);
+  const ada = await pages.join('Ada');
+  await click(owner, 'Edit');
+  await owner.getByText('Lateness, Show me, hidden marks').click();
+  await owner.getByLabel('Hide marks').check();
+  await click(owner, 'Save');
+  await owner.getByRole('button', { name: 'Release marks' }).waitFor();
+  await owner.getByRole('row', { name: 'Ada' }).click();
+  await owner.getByLabel('Your points').fill('9');
+  await click(owner, 'Save');
+  await owner.getByText('set by instructor').waitFor();
+  await click(owner, 'Edit');
+  await owner.getByLabel('Points', { exact: true }).fill('20');
+  await owner.getByLabel('Scale them from 10 to 20').check();
+  await click(owner, 'Save');
+  await click(ada, 'Assignments');
+  await ada.getByText('20 points, marks not released yet').waitFor();
+  await click(owner, 'Release marks');
+  await ada.getByText('18 of 20 points').waitFor();
 });
 
 test('the preview of a roster leaves out who has withdrawn, names duplicates, and ends with the import', async () => {
@@ -124,6 +156,8 @@ test('the preview of a roster leaves out who has withdrawn, names duplicates, an
   await expect.poll(() => owner.getByRole('rowheader').count()).toBe(2);
   await owner.getByLabel('Excel or CSV').setInputFiles(file);
   await expectInView(owner.getByRole('row', { name: 'Patel Auditor In the class' }));
+  await owner.getByLabel('Or paste the list').fill('1 Müller');
+  await expectInView(owner.getByText('not on this roster: 1. They stay.'));
 });
 
 test('an assignment is copied to another class once, and a restore asks about a class that is here', async () => {
