@@ -63,3 +63,12 @@ test('a profile of f787ccfa shows its ticks, files, records and unsaved text', a
   await page.evaluate("lab.openFile('worker1', '/home/learner/notes.txt')");
   await page.locator('.cm-content', { hasText: '未保存' }).waitFor();
 });
+
+test('a progress file of f787ccfa is imported with its ticks and files', async () => {
+  const { page, context } = await site.open('/en/progress/');
+  onTestFinished(() => context.close());
+  await page
+    .getByLabel('Choose an exported file')
+    .setInputFiles(`${import.meta.dirname}/testdata/progress-f787ccfa.json`);
+  await page.getByText('Imported steps: 2. Imported files: 1.').waitFor();
+});
