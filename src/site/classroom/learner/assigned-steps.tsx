@@ -1,6 +1,6 @@
 import { effect } from '@preact/signals';
 import type { VNode } from 'preact';
-import type { Grade } from '../../../classroom/grades/grade.ts';
+import type { Grade, StepSource } from '../../../classroom/grades/grade.ts';
 import { earnsPoints } from '../../../classroom/grades/grade-words.ts';
 import type { Assignment } from '../../../classroom/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
@@ -15,6 +15,10 @@ import { texts } from './texts.ts';
 interface StepsProps {
   readonly assignment: Assignment;
   readonly grade: Grade | undefined;
+}
+
+function isDone(source: StepSource | null): boolean {
+  return source !== null && source !== 'refuted' && source !== 'afterClosing';
 }
 
 function addressOf(place: string): string {
@@ -42,7 +46,7 @@ export function AssignedSteps({ assignment, grade }: StepsProps): VNode {
     <>
       {lessonsOf(steps).map((lesson) => {
         const own = steps.filter((place) => place.startsWith(`${lesson}#`));
-        const open = own.filter((place) => sourceOf(place) === null);
+        const open = own.filter((place) => !isDone(sourceOf(place)));
         const title = lessonTitle(lesson);
         const count = fill(texts.stepsPassed, { count: own.length - open.length, all: own.length });
         return isDrill(lesson) ? (
