@@ -101,7 +101,9 @@ async function typeAndWait(view: TerminalView, command: string): Promise<Command
   view.shell.removeEventListener('change', noteEnd);
   const output = view.textFrom(start.line).replace(/(^|\n)\[\S+@.*\]\$.*$/, '');
   const isWatched = watchedMs < performance.now() - startedAtMs || status === interrupted;
-  if (!isWatched && view.shell.state === 'prompt') view.scrollUpTo(start.line);
+  // Kafka's tools print an error before their usage. A program prints it last.
+  const hasCrashed = status !== 0 && command.startsWith('node ');
+  if (!isWatched && !hasCrashed && view.shell.state === 'prompt') view.scrollUpTo(start.line);
   start.dispose();
   return { status, output };
 }

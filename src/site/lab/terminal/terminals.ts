@@ -207,7 +207,11 @@ export class Terminals implements LabTerminals {
     if (kept !== undefined) view.continueFrom(kept);
     view.shell.place = this.#places.get(id) ?? view.shell.place;
     if (id === machine) view.nameLostJobs(this.#sandbox?.restored?.lostJobs[machine] ?? []);
+    let runsProgram = false;
     view.shell.addEventListener('change', () => {
+      // A program that has crashed gets the room to show why.
+      if (runsProgram && view.shell.status === 1) this.#options.workbench.use(id);
+      runsProgram = view.shell.state === 'running' && view.shell.command.startsWith('node ');
       if (view.shell.state !== 'running') return;
       this.#options.workbench.fitHeights();
       this.#options.onCommand(view.shell.command);
