@@ -238,7 +238,7 @@ export const teachEn = {
   ownPoints: 'Your points',
   overridden: 'set by instructor',
   comment: 'Comment',
-  commentUse: 'The learner sees it',
+  commentUse: 'The learner sees it with the mark',
   downloadHandIns: 'Submissions as zip',
   recheck: 'Re-check',
   recheckAll: 'Re-check all',
@@ -328,7 +328,7 @@ export const teachEn = {
   move: 'Move',
   moveTarget: 'Move to another class, with all work',
   moveSure:
-    'Move {name}? They sign in to the new class with their personal code. This class lists them as removed.',
+    'Move {name}? They sign in to the new class with their personal code. This class lists them as removed, and leaves them out of its grades. Their marks count in the new class once it has the same assignments: use Copy to a class for each.',
   restoredTitle: '{title} (restored {day})',
   publicKey: 'Or paste this key, if the platform cannot fetch it (Moodle: RSA key)',
   ranOutOfTime: 'The program ran out of time twice.',
@@ -360,7 +360,8 @@ export const teachEn = {
   keepMarks: 'Keep them as they are',
   clearMarks: 'Clear them, so that the steps count',
   releaseMarks: 'Release marks',
-  releaseSure: 'Show learners their points and comments, and send them to the learning platform?',
+  releaseSure: 'Show learners their points and comments, and send them to the learning platform if one is connected?',
+  stepsEarn: 'the steps earn {points}',
   marksAreHidden: 'marks hidden',
   chooseToMark: 'Select a learner to read and mark the work.',
   deliveryNotLaunched: 'not sent: never opened from the platform',
@@ -378,7 +379,7 @@ export const teachEn = {
   downloads: 'Download',
   forCanvas: 'CSV for Canvas',
   forMoodle: 'CSV for Moodle',
-  moodleLeftOut: 'Moodle needs student numbers. Learners left out: {count}.',
+  moodleLeftOut: 'Moodle needs student numbers. Learners left out: {count} ({names}).',
 } as const;
 
 export type TeachTexts = Readonly<Record<keyof typeof teachEn, string>>;

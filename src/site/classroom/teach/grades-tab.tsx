@@ -85,8 +85,10 @@ function Downloads({ view: { learners, room }, rows }: ViewProps & { rows(): Gra
   const results = () => resultsOf(teaching.stored.values());
   const forMoodle = async () => {
     await downloadSheet('moodle', 'csv', moodleGradebook(learners, assignments));
-    const count = learners.filter(({ number }) => number === '').length;
-    if (0 < count) teaching.notice.value = fill(texts.moodleLeftOut, { count });
+    const leftOut = learners.filter(({ number }) => number === '').map(({ name }) => name);
+    const count = leftOut.length;
+    const names = leftOut.slice(0, 5).join(', ') + (5 < count ? ' …' : '');
+    if (0 < count) teaching.notice.value = fill(texts.moodleLeftOut, { count, names });
   };
   return (
     <>

@@ -240,6 +240,7 @@ function GradeCells({
 }): VNode {
   const {
     points = 0,
+    earned = 0,
     sources = [],
     daysLate = 0,
     isOverridden,
@@ -250,7 +251,8 @@ function GradeCells({
     <>
       <td>
         <strong>{points}</strong> / {assignment.points}{' '}
-        {isOverridden && <small>{texts.overridden}</small>} <Delivery grade={grade} />
+        {isOverridden && <small>{texts.overridden}</small>} {points !== earned && <small>{fill(texts.stepsEarn, { points: earned })}</small>}{' '}
+<Delivery grade={grade} />
       </td>
       <td>
         {sources.filter(Boolean).length} / {assignment.steps.length}{' '}

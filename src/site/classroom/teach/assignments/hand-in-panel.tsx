@@ -36,7 +36,7 @@ export function HandInPanel(props: WorkProps): VNode {
       <strong>{assignment.title}</strong>
       <GradeForm {...props} />
       {recheck && <p>{texts[recheck]}</p>}
-      {findings.map((found) => (
+      {[...new Set(findings)].map((found) => (
         <p key={found} data-trouble="true">
           {texts.refuted}: {found}
         </p>
