@@ -5,7 +5,9 @@ export type LessonFile = string | { readonly base64: string };
 export type LessonFiles = Readonly<Record<string, Readonly<Record<string, LessonFile>>>>;
 
 export function contentOf(file: LessonFile): string | Uint8Array {
-  return typeof file === 'string' ? file : Uint8Array.from(atob(file.base64), (each) => each.charCodeAt(0));
+  return typeof file === 'string'
+    ? file
+    : Uint8Array.from(atob(file.base64), (each) => each.charCodeAt(0));
 }
 
 /** Returns the text files of one machine, by path. */

@@ -5,7 +5,11 @@ import { runShell } from '../shell.ts';
 
 const prompt = '[learner@worker1 ~]$ ';
 
-async function startShell(programs: Record<string, TestProgram> = {}, environment = {}, history = '') {
+async function startShell(
+  programs: Record<string, TestProgram> = {},
+  environment = {},
+  history = '',
+) {
   const terminal = new TestTerminal();
   const host = await new VirtualShellHost({ terminal, programs, environment }).prepare();
   if (history !== '') host.write('/home/learner/.bash_history', history);

@@ -52,7 +52,9 @@ export function Summary(props: ChecklistProps): VNode {
       </b>
       {!isShortResult(state) && (
         <span class="step-first">
-          {first !== -1 && <em>{step.checks[first]?.onlyOnCheck ? words.toDoThenCheck : words.toDo}</em>}
+          {first !== -1 && (
+            <em>{step.checks[first]?.onlyOnCheck ? words.toDoThenCheck : words.toDo}</em>
+          )}
           <InlineCode text={says} />
         </span>
       )}

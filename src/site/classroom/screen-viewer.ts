@@ -1,5 +1,5 @@
-import { appearanceChanged } from '../islands/page-signals.ts';
 import { Terminal } from '@xterm/xterm';
+import { appearanceChanged } from '../islands/page-signals.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { SharedScreen } from '../../classroom/messages/server-messages.ts';
 import { terminalTheme } from '../lab/terminal/terminal-theme.ts';

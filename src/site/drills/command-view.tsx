@@ -1,6 +1,6 @@
-import { labWanted } from '../islands/page-signals.ts';
 import { appMachine } from '../../drills/places.ts';
 import { fill } from '../../ui/translate.ts';
+import { labWanted } from '../islands/page-signals.ts';
 import type { DrillTexts } from './drill-texts.ts';
 
 /** A command with a button that runs it on the machine `app`. */

@@ -21,13 +21,17 @@ test('a lab runs on the development server, also a program with kafkajs', async 
     // Vite reloads the page after it has prepared packages. This interrupts the first calls.
     const jps = () => page.evaluate('lab.exec("jps")').catch((error: unknown) => error);
     await expect.poll(jps, { timeout: 150_000 }).toMatchObject({ exitCode: 0 });
-    expect(await page.evaluate('lab.solve("broker").then(() => lab.check("broker"))')).toMatchObject({
+    expect(
+      await page.evaluate('lab.solve("broker").then(() => lab.check("broker"))'),
+    ).toMatchObject({
       passed: true,
     });
     const program = `const admin = new (require('kafkajs').Kafka)({ brokers: ['worker1:9092'] }).admin();
       admin.describeCluster().then(({ brokers }) => console.log(brokers[0].host)).then(admin.disconnect);`;
     await page.evaluate(`lab.files.write('worker1', '/tmp/a.js', ${JSON.stringify(program)})`);
-    expect(await page.evaluate('lab.exec("node /tmp/a.js")')).toMatchObject({ stdout: 'worker1\n' });
+    expect(await page.evaluate('lab.exec("node /tmp/a.js")')).toMatchObject({
+      stdout: 'worker1\n',
+    });
     await browser.close();
   } finally {
     server.kill();

@@ -24,7 +24,8 @@ export const classEn = {
   leave: 'Leave the class',
   leaveSure:
     'Leave the class? The class then forgets your name, your results and your questions, and deletes your topics in its cluster.',
-  removed: 'You are no longer in the class. If you were moved to another class, sign out, keep your work, and join with your personal code.',
+  removed:
+    'You are no longer in the class. If you were moved to another class, sign out, keep your work, and join with your personal code.',
   suggests: 'The instructor suggests this step:',
   follows: 'The class is at this step:',
   locked: 'The instructor keeps the class at this step:',
@@ -61,7 +62,8 @@ export const classEn = {
   lockedDoor:
     'The class is locked for new learners. Type your personal code, or ask your instructor.',
   full: 'The class is full.',
-  unknownToken: 'The class does not know this browser. Sign out, then join again. If you were moved to another class, keep your work and use your personal code.',
+  unknownToken:
+    'The class does not know this browser. Sign out, then join again. If you were moved to another class, keep your work and use your personal code.',
   tooManyTries: 'Too many wrong codes have come from your network. Wait a minute.',
   classCluster: 'Kafka cluster of the class:',
   classTopics: '(names of your topics begin with {own}, those of everybody with {shared})',
@@ -173,7 +175,8 @@ export const classEn = {
   assigned: 'Assigned',
   stepsPassed: '{count} of {all} passed',
   openSteps: 'steps not passed: {count}',
-  handInOpenSteps: 'Some steps pass only when you press Check. Steps that you have not passed earn no points ({count} of {all}):',
+  handInOpenSteps:
+    'Some steps pass only when you press Check. Steps that you have not passed earn no points ({count} of {all}):',
   handInIsLate: 'The due date has passed, so this submission counts as late.',
   handInPenalty:
     'The due date has passed. Every step that you passed after it loses {percent} % of its points for each day late. If your instructor tests the program of a step, that step counts as passed today, even if you passed it in time.',

@@ -156,7 +156,8 @@ export const classZh: ClassTexts = {
   assigned: '作业',
   stepsPassed: '已通过 {count} / {all}',
   openSteps: '{count} 步未通过',
-  handInOpenSteps: '有些步骤要点“检查”才会通过。{all} 个步骤中还有 {count} 个没有通过，这些步骤不得分：',
+  handInOpenSteps:
+    '有些步骤要点“检查”才会通过。{all} 个步骤中还有 {count} 个没有通过，这些步骤不得分：',
   handInIsLate: '已过截止时间，这次提交算迟交。',
   handInPenalty:
     '已过截止时间。截止后才通过的步骤，每迟一天扣该步骤 {percent}% 的分数。如果老师测试某一步的程序，这一步即使按时通过，也按今天完成计算。',

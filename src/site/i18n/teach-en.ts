@@ -360,7 +360,8 @@ export const teachEn = {
   keepMarks: 'Keep them as they are',
   clearMarks: 'Clear them, so that the steps count',
   releaseMarks: 'Release marks',
-  releaseSure: 'Show learners their points and comments, and send them to the learning platform if one is connected?',
+  releaseSure:
+    'Show learners their points and comments, and send them to the learning platform if one is connected?',
   stepsEarn: 'the steps earn {points}',
   marksAreHidden: 'marks hidden',
   chooseToMark: 'Select a learner to read and mark the work.',

@@ -310,7 +310,8 @@ export const teachZh: TeachTexts = {
   setTimeZone: '设置时区',
   move: '转班',
   moveTarget: '连同全部成果转到另一个班级',
-  moveSure: '要给 {name} 转班吗？对方用个人码登录新班级，本班会把对方列为已移除，成绩单里也不再有对方。新班级有同样的作业时，原有成绩才会计入：请把这些作业逐个复制到新班级。',
+  moveSure:
+    '要给 {name} 转班吗？对方用个人码登录新班级，本班会把对方列为已移除，成绩单里也不再有对方。新班级有同样的作业时，原有成绩才会计入：请把这些作业逐个复制到新班级。',
   restoredTitle: '{title}（{day} 恢复）',
   publicKey: '如果平台无法获取公钥，就粘贴这个（Moodle 里选“RSA 密钥”）',
   ranOutOfTime: '程序两次运行都超时了。',

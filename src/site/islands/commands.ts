@@ -1,6 +1,6 @@
-import { labWanted } from './page-signals.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { labWanted } from './page-signals.ts';
 import { runCommand } from './run-command.ts';
 
 /** Commands, files and web pages in the text: a click runs or opens them. */

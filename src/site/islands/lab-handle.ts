@@ -1,4 +1,3 @@
-import { labStarting, labStarted, labFailed } from './page-signals.ts';
 import type { Signal } from '../../base/program.ts';
 import type { Advice } from '../../course/advice.ts';
 import type { CheckOptions, CheckResult, ExecResult } from '../../course/check.ts';
@@ -16,6 +15,7 @@ import { chosenRuntime } from '../lab/runtime-choice.ts';
 import type { CatchUpOptions, RetryOptions, SolveOptions } from '../lab/steps/lab-steps.ts';
 import type { ExecOptions } from '../lab/steps/steps-lab.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { labFailed, labStarted, labStarting } from './page-signals.ts';
 
 /**
  * `window.lab`: a scripting API for authors and tests, documented on `/<lang>/lab/`. It exists

@@ -1,7 +1,7 @@
-import { labWanted } from './page-signals.ts';
 import type { OutputMark } from '../lab/running-lab.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { labWanted } from './page-signals.ts';
 import { terminalOf } from './terminal-of.ts';
 
 /** Connects the links of `<Mark>`. A click highlights a line in a terminal or in the editor. */

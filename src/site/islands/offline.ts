@@ -1,5 +1,5 @@
-import { labStarting, labStarted, labFailed } from './page-signals.ts';
 import { siteUrl } from '../site-url.ts';
+import { labFailed, labStarted, labStarting } from './page-signals.ts';
 
 /** Settles when no lab is starting. Its start needs the processor and the network more. */
 let labStart: Promise<unknown> = Promise.resolve();

@@ -1,9 +1,9 @@
-import { labStarting, labFailed, labWanted, commandRun } from './page-signals.ts';
 import { fill } from '../../ui/translate.ts';
 import { keepingPlace, watchClicks } from './keep-place.ts';
 import type { LabHandle } from './lab-handle.ts';
 import { closeLab, followHistory, isSheet, openLab } from './lab-view.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { commandRun, labFailed, labStarting, labWanted } from './page-signals.ts';
 
 /** Controls the lab's panel before the lab is loaded: starting, opening and hiding it, and error messages. */
 export function connectPanel(lab: LabHandle, { text }: LessonContext): void {

@@ -1,7 +1,7 @@
-import { runsChanged } from './page-signals.ts';
 import type { PerfRun } from '../../course/perf-run.ts';
 import { copyText } from './copy-text.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { runsChanged } from './page-signals.ts';
 import { runsToCsv, runTableHtml } from './run-chart-html.ts';
 import { clearRuns, readRuns } from './run-store.ts';
 

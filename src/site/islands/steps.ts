@@ -1,4 +1,3 @@
-import { labStarting, ticksReplaced } from './page-signals.ts';
 import { passedSteps } from '../../course/progress.ts';
 import type { Checklists } from '../checklist/checklists.tsx';
 import { placePopups } from '../checklist/folding.ts';
@@ -6,6 +5,7 @@ import { readProgress } from '../work/progress-store.ts';
 import { watchCurrentStep } from './current-step.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { labStarting, ticksReplaced } from './page-signals.ts';
 
 /** Pins the checklist of the current step and marks passed steps. The checklists' code is loaded when it is needed. */
 export function connectSteps(lab: LabHandle, context: LessonContext): void {

@@ -1,7 +1,7 @@
-import { labBooted } from './page-signals.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import type { Sandbox } from '../../runtime/provider.ts';
 import type { LessonContext } from './lesson-context.ts';
+import { labBooted } from './page-signals.ts';
 
 /** While the lab runs, fills each `TopicDrawing` of the text with the learner's own records. */
 export function connectTopicDrawings({ text }: LessonContext): void {

@@ -1,5 +1,5 @@
-import { labFailed } from './page-signals.ts';
 import { siteUrl } from '../site-url.ts';
+import { labFailed } from './page-signals.ts';
 
 const lookEveryMs = 60_000;
 

@@ -1,6 +1,6 @@
-import { labBooted, labWanted } from '../islands/page-signals.ts';
 import type { Sandbox } from '../../runtime/provider.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
+import { labBooted, labWanted } from '../islands/page-signals.ts';
 
 let sandbox: Sandbox | undefined;
 labBooted.listen((booted) => {

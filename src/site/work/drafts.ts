@@ -38,8 +38,7 @@ export class Drafts {
     known.set(key, text);
     // An older draft must not stay if this one does not fit.
     withStorage((storage) => storage.removeItem(key));
-    if (!write(key, text) && withStorage(() => true))
-      draftLost.send(nameOf(fileId));
+    if (!write(key, text) && withStorage(() => true)) draftLost.send(nameOf(fileId));
   }
 
   /** Leaves another tab's draft alone. */

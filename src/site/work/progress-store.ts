@@ -1,6 +1,6 @@
-import { progressChanged, progressForgotten } from '../islands/page-signals.ts';
 import { emptyProgress, joinProgress, type LessonProgress } from '../../course/progress.ts';
 import { settled } from '../../runtime/indexed-requests.ts';
+import { progressChanged, progressForgotten } from '../islands/page-signals.ts';
 import { inTransaction } from './progress-database.ts';
 
 /** A lesson and the version of its lab. */

@@ -1,9 +1,16 @@
-import { labStarted, progressChanged, progressForgotten, fileDeleted, filesArrived, type Deletion } from '../../islands/page-signals.ts';
 import { effect, signal } from '@preact/signals';
 import { parseJson } from '../../../base/parse-json.ts';
 import type { SavedLesson } from '../../../classroom/work/saved-files.ts';
 import { isLessonId, lessonBytesMax } from '../../../classroom/work/work-limits.ts';
 import { fill } from '../../../ui/translate.ts';
+import {
+  type Deletion,
+  fileDeleted,
+  filesArrived,
+  labStarted,
+  progressChanged,
+  progressForgotten,
+} from '../../islands/page-signals.ts';
 import { storageName } from '../../site-url.ts';
 import { type FileList, filesOf, listOf } from '../../work/file-list.ts';
 import {
@@ -48,8 +55,7 @@ class FileSync {
   start(): void {
     progressChanged.listen(() => this.#runIn(settleMs));
     progressForgotten.listen((lesson) => {
-      if (!membership.isSigningOut)
-        remember(lesson, { isReset: true });
+      if (!membership.isSigningOut) remember(lesson, { isReset: true });
     });
     fileDeleted.listen(rememberDeletion);
     labStarted.listen(() => this.#runIn(0));

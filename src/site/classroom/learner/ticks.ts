@@ -1,5 +1,5 @@
-import { ticksReplaced } from '../../islands/page-signals.ts';
 import { isLessonId } from '../../../classroom/work/work-limits.ts';
+import { ticksReplaced } from '../../islands/page-signals.ts';
 import { changeProgress, lessonsWithProgress, readProgress } from '../../work/progress-store.ts';
 import { markShown } from '../../work/shown-steps.ts';
 import { readClassItem, storeClassItem } from '../class-token.ts';

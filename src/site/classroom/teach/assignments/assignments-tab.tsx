@@ -251,8 +251,9 @@ function GradeCells({
     <>
       <td>
         <strong>{points}</strong> / {assignment.points}{' '}
-        {isOverridden && <small>{texts.overridden}</small>} {points !== earned && <small>{fill(texts.stepsEarn, { points: earned })}</small>}{' '}
-<Delivery grade={grade} />
+        {isOverridden && <small>{texts.overridden}</small>}{' '}
+        {points !== earned && <small>{fill(texts.stepsEarn, { points: earned })}</small>}{' '}
+        <Delivery grade={grade} />
       </td>
       <td>
         {sources.filter(Boolean).length} / {assignment.steps.length}{' '}

@@ -1,4 +1,3 @@
-import { failoverMeasured, type Measured } from '../../../islands/page-signals.ts';
 import { batch, signal } from '@preact/signals';
 import type {
   ClusterEvent,
@@ -7,6 +6,7 @@ import type {
 } from '../../../../monitor/cluster/cluster-report.ts';
 import type { MachineState } from '../../../../runtime/control/sandbox-control.ts';
 import type { NetworkFault } from '../../../../runtime/provider.ts';
+import { failoverMeasured, type Measured } from '../../../islands/page-signals.ts';
 import type { DoneAction } from './machine-actions.ts';
 
 /** An action of the learner, or an event of the cluster with the last action before it. */

@@ -1,4 +1,3 @@
-import { type Measured } from '../../../islands/page-signals.ts';
 import type { VNode } from 'preact';
 import {
   askedPartitionsMax,
@@ -8,6 +7,7 @@ import {
 } from '../../../../monitor/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { Measured } from '../../../islands/page-signals.ts';
 import { clockText, durationText } from '../duration.ts';
 import { type ClusterState, isAnswered } from './cluster-state.ts';
 import { eventText } from './event-text.ts';
