@@ -211,7 +211,7 @@ test('work from before the sign-in counts once it is claimed, and a file that gr
   await page.getByText('2 of 4 points').waitFor();
   await page
     .getByRole('region', { name: 'A', exact: true })
-    .getByRole('link', { name: 'Your first message' })
+    .getByRole('link', { name: 'Write a record' })
     .click();
   await page.getByText('In class as').waitFor();
   expect(await sh(page, 'cat ~/last.txt')).toBe('new');
