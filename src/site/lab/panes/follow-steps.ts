@@ -17,13 +17,20 @@ export class StepFollower {
       this.step = step;
       onStep();
     };
+    /** The step that was clicked last, and where it was then. */
+    let clicked: { readonly section: Element; readonly top: number } | undefined;
     watchCurrentStep((step) => {
+      // The notice of a scroll can arrive after a click that followed the scroll.
+      if (clicked && clicked.section.getBoundingClientRect().top === clicked.top) return;
+      clicked = undefined;
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => change(step), this.step === undefined ? 0 : settleMs);
     });
     const onClick = ({ target }: Event) => {
       const section = target instanceof Element ? target.closest('section.step') : null;
-      if (section !== null) change(section.id);
+      if (section === null) return;
+      clicked = { section, top: section.getBoundingClientRect().top };
+      change(section.id);
     };
     document.addEventListener('click', onClick, true);
   }
