@@ -30,7 +30,7 @@ test('a lab runs on the development server, also a program with kafkajs', async 
       admin.describeCluster().then(({ brokers }) => console.log(brokers[0].host)).then(admin.disconnect);`;
     await page.evaluate(`lab.files.write('worker1', '/tmp/a.js', ${JSON.stringify(program)})`);
     expect(await page.evaluate('lab.exec("node /tmp/a.js")')).toMatchObject({
-      stdout: 'worker1\n',
+      stdout: 'localhost\n',
     });
     await browser.close();
   } finally {
