@@ -64,7 +64,7 @@ async function buildIntegration(): Promise<void> {
     entryPoints: ['src/integration/astro.ts'],
     format: 'esm',
     outExtension: { '.js': '.mjs' },
-    external: peers,
+    external: [...peers, 'esbuild'],
     mainFields: ['module', 'main'],
   });
   // Every Node that runs Astro can require an ES module.

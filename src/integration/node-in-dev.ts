@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { build, type Plugin } from 'esbuild';
+import type { Plugin } from 'esbuild';
 import { nodeShimsForEsbuild } from './node-shims.ts';
 
 const isNodeRuntime = (path: string) => /[\\/]src[\\/]runtime[\\/]nodejs[\\/]/.test(path);
@@ -25,6 +25,8 @@ export const nodeInDev = {
   apply: 'serve' as const,
   async load(id: string): Promise<string | undefined> {
     if (!isNodeRuntime(id) || !id.endsWith('/node-in-worker.ts')) return undefined;
+    // A course gets esbuild with Astro, and needs it only here.
+    const { build } = await import('esbuild');
     const { outputFiles } = await build({
       entryPoints: [id],
       bundle: true,
