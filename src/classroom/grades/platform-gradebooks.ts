@@ -4,7 +4,7 @@ import type { Assignment } from '../work/work-schemas.ts';
 import { gradeIn } from './assignment-rows.ts';
 import type { GradeRows } from './gradebook.ts';
 
-// The headers stay English in every language. A learner who has not begun gets no grade, and not 0.
+// The headers stay English in every language. A learner who has not started gets an empty grade rather than 0.
 
 const canvasColumns = ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section'];
 

@@ -8,8 +8,8 @@ interface Listed {
 }
 
 /**
- * Returns, for each person of a roster, the learner who is that person. A person without a student number is matched by
- * name, and only to a learner from an earlier roster.
+ * Matches each roster entry to an existing learner by student number. An entry without a number matches by name.
+ * Only learners from an earlier roster can match by name.
  */
 export function matchRoster<Learner extends Listed>(
   people: readonly Person[],

@@ -4,7 +4,7 @@ import { RateLimit } from '../people/rate-limit.ts';
 import type { StoredBlob } from '../work/work-schemas.ts';
 import type { RoomParts } from './room-parts.ts';
 
-/** Limits what learners send to the file store, and deletes what nobody has any more. */
+/** Rate-limits learners' uploads, and deletes files that are no longer referenced. */
 export class RoomFiles {
   readonly #room: RoomParts;
   readonly #limits = new Map<string, RateLimit>();

@@ -78,7 +78,7 @@ export function readRoster(sheets: readonly Sheet[], choice: RosterChoice = {}):
   return { people, statuses, skipped, duplicates, doubts };
 }
 
-/** Somebody who has dropped the course and enrolled again has two rows. The enrolment counts. */
+/** A student who dropped the course and re-enrolled has two rows. The active status wins. */
 function noteStatus(statuses: Map<Person, string>, person: Person, status: string): void {
   if (status !== '' && !(statuses.has(person) && isAbsent(status))) statuses.set(person, status);
 }

@@ -106,7 +106,7 @@ function shoptValue({ shopt }: Environment, name: string): boolean | undefined {
 async function changeShopt(call: BuiltinCall, name: string, isOn: boolean): Promise<void> {
   const { env } = call;
   if (Object.hasOwn(env.shopt, name)) env.shopt[name as keyof ShoptOptions] = isOn;
-  // Only a warning, so that a script with `set -e` goes on. An extended pattern is a syntax error anyway.
+  // This is only a warning, so a script with `set -e` continues. The parser rejects extglob patterns anyway.
   else if (isOn !== shoptValue(env, name)) await fail(call, `${name}: this shell cannot change it`);
 }
 

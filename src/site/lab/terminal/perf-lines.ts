@@ -15,7 +15,7 @@ export class PerfLines {
     this.#onLine = onLine;
   }
 
-  /** A perf test in the background goes on printing while other commands run. */
+  /** A background perf test keeps printing results while other commands run. */
   begin(command: string): void {
     const isInBackground = perfTool.test(this.#command) && this.#command.endsWith('&');
     if (isInBackground && !perfTool.test(command)) return;
