@@ -37,12 +37,12 @@ async function readHistory(env: Environment): Promise<string[]> {
   }
 }
 
+/** A line that ends in an operator, or in a keyword that is not an argument. */
+const openEnd = /((?:^|;)\s*(?:do|then|else|case .* in)|(?<!\\)[|&;{(])[ \t]*\n\s*/gm;
+
 /** Joins the lines of a command, with a semicolon only where the syntax takes one. */
 function inOneLine(command: string): string {
-  return command
-    .replaceAll('\\\n', '')
-    .replaceAll(/(\s(?:do|then|else|in)|^(?:do|then|else)|[|&;{(])[ \t]*\n\s*/gm, '$1 ')
-    .replaceAll(/\n\s*/g, '; ');
+  return command.replaceAll('\\\n', '').replaceAll(openEnd, '$1 ').replaceAll(/\n\s*/g, '; ');
 }
 
 /** Saves a line at once, so that a closed tab loses no line. An error while saving is ignored. */

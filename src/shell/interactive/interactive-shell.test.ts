@@ -172,6 +172,14 @@ test('a new shell recalls whole commands, and the last one of its terminal first
   expect(await run('echo "<$BROKERLAB_LAST_COMMAND>"')).toContain('<>\n');
 });
 
+test('the history keeps pasted lines apart when one ends in a word such as `in`', async () => {
+  const { run } = await startShell();
+  await run('\x1b[200~echo sign in\recho what to do\recho \\;\recho end\x1b[201~', 'end\n');
+  expect(await run('cat ~/.bash_history', 'cat ~/.bash_history\n')).toContain(
+    'echo sign in; echo what to do; echo \\;; echo end\n',
+  );
+});
+
 test('Tab completes commands, files, variables and topics', async () => {
   const { run, terminal, host, see } = await startShell();
   Object.assign(host, { completeTopics: async () => ['orders', 'payments'] });
