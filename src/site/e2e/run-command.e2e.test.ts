@@ -150,3 +150,27 @@ test('a phone shows short output below its command, has all keys, and goes back 
   expect(page.url()).toContain(lesson);
   await context.close();
 });
+
+test('a command keeps its own status, and a crash stays in view', async () => {
+  const { page, context } = await site.open(lesson, { viewport: { width: 1366, height: 650 } });
+  await page.evaluate('lab.start()');
+  const statusOf = (command) =>
+    page.evaluate(async (command) => {
+      const started = await lab.runInTerminal({ machine: 'worker1', terminal: 1, command });
+      return (await started.result).status;
+    }, command);
+  const waiting = statusOf('echo waiting$?; until [ -e /tmp/go ]; do sleep 0.1; done');
+  await untilScreen(page, /waiting0/);
+  await type(page, 'false\nfalse\necho typed$?\n');
+  await page.evaluate("lab.exec('touch /tmp/go')");
+  expect(await waiting).toBe(0);
+  await untilScreen(page, /typed1\n.*\$ *$/);
+
+  const crash = `node -e "console.log('line\\n'.repeat(80)); throw new Error('bo' + 'om')"`;
+  expect(await statusOf(crash)).toBe(1);
+  await page.evaluate(
+    'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))',
+  );
+  await page.locator('.xterm-rows', { hasText: 'boom' }).waitFor();
+  await context.close();
+});

@@ -1,5 +1,6 @@
 import { fill } from '../../ui/translate.ts';
 import type { CommandResult, RunOutcome, TerminalCommand } from '../lab/running-lab.ts';
+import { wasStopped } from '../lab/terminal/exit-status.ts';
 import { isSetupLine } from '../lab/terminal/shell-place.ts';
 import type { LabHandle } from './lab-handle.ts';
 import { isLabOpen, isSheet } from './lab-view.ts';
@@ -20,8 +21,6 @@ interface CommandRun {
 const linesMax = 12;
 /** Shorter commands get no Stop button, so that a double click cannot hit it. */
 const stoppableMs = 1200;
-/** The statuses after SIGINT, SIGKILL and SIGTERM. Lessons send these on purpose. */
-const stopped = [130, 137, 143];
 
 /** Runs a command of the text. What the learner has to know or decide stands below it. */
 export async function runCommand(run: CommandRun, wish?: 'interrupt' | 'elsewhere'): Promise<void> {
@@ -87,7 +86,7 @@ async function showProgress(
   if (!badge.isConnected) return ended;
   if (stop === document.activeElement) focusRun(command);
   if (ended.status === 0) show('passed', text.commandDone);
-  else if (stopped.includes(ended.status)) show('stopped', text.commandStopped);
+  else if (wasStopped(ended.status)) show('stopped', text.commandStopped);
   else show('failed', fill(text.commandFailed, { status: ended.status }));
   return ended;
 }

@@ -1,14 +1,13 @@
 import { findTerminal, type TerminalRoles } from '../../../course/panes.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
 import type { RunOutcome, TerminalCommand } from '../running-lab.ts';
+import { hasFailed } from '../terminal/exit-status.ts';
 
 /** How long a program may take to react to Ctrl-C before it is killed. */
 const stopPatienceMs = 700;
 /** A restart waits longer. A killed consumer stays in its group, and the new one would wait 45 s for it. */
 const restartPatienceMs = 3000;
 const pollMs = 25;
-/** The statuses of a program that has finished, or was ended by SIGINT, SIGKILL or SIGTERM. */
-const intendedStatuses = [0, 130, 137, 143];
 
 interface WatchedProgram {
   readonly path: string;
@@ -118,7 +117,7 @@ export class ProgramRunner {
     const outcome = await this.#runInTerminal(command);
     if (outcome.kind === 'started') {
       void outcome.result.then(({ status }) => {
-        program.hasCrashed = !intendedStatuses.includes(status);
+        program.hasCrashed = hasFailed(status);
       });
     }
     return outcome;

@@ -1,4 +1,5 @@
 import type { CommandResult, RunOutcome, TerminalCommand } from '../running-lab.ts';
+import { isCrash } from './exit-status.ts';
 import type { TerminalView } from './terminal-view.ts';
 
 /** How long a new shell may take to show its prompt, and a program to end after Ctrl-C. */
@@ -101,9 +102,8 @@ async function typeAndWait(view: TerminalView, command: string): Promise<Command
   view.shell.removeEventListener('change', noteEnd);
   const output = view.textFrom(start.line).replace(/(^|\n)\[\S+@.*\]\$.*$/, '');
   const isWatched = watchedMs < performance.now() - startedAtMs || status === interrupted;
-  // Kafka's tools print an error before their usage. A program prints it last.
-  const hasCrashed = status !== 0 && command.startsWith('node ');
-  if (!isWatched && !hasCrashed && view.shell.state === 'prompt') view.scrollUpTo(start.line);
+  if (!isWatched && !isCrash(command, status) && view.shell.state === 'prompt')
+    view.scrollUpTo(start.line);
   start.dispose();
   return { status, output };
 }

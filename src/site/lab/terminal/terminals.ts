@@ -20,6 +20,7 @@ import type {
 } from '../running-lab.ts';
 import type { ShownCommand } from '../steps/steps-lab.ts';
 import { readFlag } from '../stored-flag.ts';
+import { isCrash } from './exit-status.ts';
 import { targetOf } from './link-target.ts';
 import type { ShellPlace } from './shell-place.ts';
 import { loadTerminalFont } from './terminal-font.ts';
@@ -207,11 +208,12 @@ export class Terminals implements LabTerminals {
     if (kept !== undefined) view.continueFrom(kept);
     view.shell.place = this.#places.get(id) ?? view.shell.place;
     if (id === machine) view.nameLostJobs(this.#sandbox?.restored?.lostJobs[machine] ?? []);
-    let runsProgram = false;
+    let wasRunning = false;
     view.shell.addEventListener('change', () => {
-      // A program that has crashed gets the room to show why.
-      if (runsProgram && view.shell.status === 1) this.#options.workbench.use(id);
-      runsProgram = view.shell.state === 'running' && view.shell.command.startsWith('node ');
+      // The terminal of a crashed program grows to show the error.
+      if (wasRunning && isCrash(view.shell.command, view.shell.status))
+        this.#options.workbench.use(id);
+      wasRunning = view.shell.state === 'running';
       if (view.shell.state !== 'running') return;
       this.#options.workbench.fitHeights();
       this.#options.onCommand(view.shell.command);
