@@ -3,7 +3,8 @@ import { decodeWithSpans } from '../../protocol/field-spans.ts';
 import { requestHeaderVersion, responseHeaderVersion } from '../../protocol/frames.ts';
 import type { MessageSchema } from '../../protocol/schema.ts';
 import { requestHeader, responseHeader } from '../../protocol/schemas/headers.ts';
-import { type Exchange, rowOf } from './frame-store.ts';
+import type { Exchange } from './exchange-matcher.ts';
+import { rowOf } from './frame-store.ts';
 import {
   type ExchangeDetail,
   type FieldRow,

@@ -47,7 +47,7 @@ export class FrameInspector {
   #listen(source: Port): void {
     this.#source?.close();
     this.#source = source;
-    this.#store.forgetConnections();
+    this.#store.matcher.forgetConnections();
     source.onMessage((message) => this.#take(message as TapMessage));
   }
 
@@ -57,18 +57,18 @@ export class FrameInspector {
         wrapPort(message.port).onMessage((batch) => this.#takeBatch(batch as TapBatch));
         break;
       case 'connection':
-        this.#store.addConnection(message.connection);
+        this.#store.matcher.addConnection(message.connection);
         break;
       case 'closed':
         // The last frames of both ends may still arrive.
-        this.#later(lastFramesMs, () => this.#store.closeConnection(message.connection));
+        this.#later(lastFramesMs, () => this.#store.matcher.closeConnection(message.connection));
         break;
     }
   }
 
   #takeBatch({ frames, lost }: TapBatch): void {
     this.#newFrames += frames.length;
-    for (const frame of frames) this.#store.add(frame);
+    for (const frame of frames) this.#store.matcher.add(frame);
     for (const loss of lost) {
       this.#newFrames += loss.frames;
       this.#store.lose(loss);

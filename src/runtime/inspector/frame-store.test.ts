@@ -42,16 +42,16 @@ function response(correlationId: number, topic: string, atMs = 1_012): TapFrame 
 
 function openStore(): FrameStore {
   const store = new FrameStore();
-  store.addConnection(connection);
+  store.matcher.addConnection(connection);
   return store;
 }
 
 test('a response finds its request by the correlation id, whichever came here first', () => {
   const store = openStore();
-  store.add(request(7, 'orders'));
-  store.add(response(8, 'payments'));
-  store.add(response(7, 'orders'));
-  store.add(request(8, 'payments'));
+  store.matcher.add(request(7, 'orders'));
+  store.matcher.add(response(8, 'payments'));
+  store.matcher.add(response(7, 'orders'));
+  store.matcher.add(request(8, 'payments'));
   const { rows, notKept } = store.list(everything);
   expect(rows.map(({ correlationId, latencyMs, api }) => [api, correlationId, latencyMs])).toEqual([
     ['Metadata', 7, 12],
@@ -66,8 +66,8 @@ test('a response finds its request by the correlation id, whichever came here fi
 
 test('a filter finds APIs, processes, machines and topics', () => {
   const store = openStore();
-  store.add(request(1, 'orders'));
-  store.add(request(2, 'payments'));
+  store.matcher.add(request(1, 'orders'));
+  store.matcher.add(request(2, 'payments'));
   const found = (filter: object) =>
     store.list({ ...everything, ...filter }).rows.map((row) => row.correlationId);
   expect(found({ text: 'pay' })).toEqual([2]);
@@ -81,8 +81,8 @@ test('a filter finds APIs, processes, machines and topics', () => {
 
 test('each field is told with the bytes that hold it', () => {
   const store = openStore();
-  store.add(request(7, 'orders'));
-  store.add(response(7, 'orders'));
+  store.matcher.add(request(7, 'orders'));
+  store.matcher.add(response(7, 'orders'));
   const exchange = store.get(1);
   const detail = exchange && detailOf(exchange);
   const [asked, answered] = detail?.parts ?? [];
@@ -102,7 +102,7 @@ test('a frame that is damaged shows the fields before the damage, and why it end
   const store = openStore();
   const whole = request(7, 'orders');
   const bytes = whole.bytes.slice(0, -6);
-  store.add({ ...whole, bytes, sizeBytes: bytes.length });
+  store.matcher.add({ ...whole, bytes, sizeBytes: bytes.length });
   const exchange = store.get(1);
   const [asked] = (exchange && detailOf(exchange))?.parts ?? [];
   expect(asked?.fields.some((field) => field.name === 'correlationId')).toBe(true);
@@ -113,8 +113,8 @@ test("data that is not Kafka's protocol is shown as bytes", () => {
   const store = openStore();
   const bytes = new TextEncoder().encode('GET / HTTP/1.1\r\n');
   const other = { connection: 1, isFromClient: true, atMs: 0, sizeBytes: bytes.length };
-  store.add({ ...other, bytes, isOther: true });
-  store.add({ ...other, bytes: Uint8Array.of(0x7f, 0x7f, 0, 0), isOther: false });
+  store.matcher.add({ ...other, bytes, isOther: true });
+  store.matcher.add({ ...other, bytes: Uint8Array.of(0x7f, 0x7f, 0, 0), isOther: false });
   expect(store.list(everything).rows.map(({ api }) => api)).toEqual(['', '']);
   const exchange = store.get(1);
   expect((exchange && detailOf(exchange))?.parts[0]?.side).toBe('bytes');
@@ -122,17 +122,17 @@ test("data that is not Kafka's protocol is shown as bytes", () => {
 
 test('responses without a stored request are dropped and counted', () => {
   const store = openStore();
-  for (let id = 0; id < 400; id++) store.add(response(id, 'orders', id * 10));
+  for (let id = 0; id < 400; id++) store.matcher.add(response(id, 'orders', id * 10));
   expect(store.list(everything)).toMatchObject({ kept: 0, notKept: 199 });
-  store.forgetConnections();
+  store.matcher.forgetConnections();
   expect(store.list(everything).notKept).toBe(400);
 });
 
 test('of many processes the newest can be chosen', () => {
   const store = openStore();
   for (let id = 2; id < 300; id++) {
-    store.addConnection({ ...connection, id, client: { ...connection.client, pid: id } });
-    store.add({ ...request(1, 'orders'), connection: id });
+    store.matcher.addConnection({ ...connection, id, client: { ...connection.client, pid: id } });
+    store.matcher.add({ ...request(1, 'orders'), connection: id });
   }
   const { processes } = store.list(everything);
   expect(processes.length).toBeLessThan(110);
@@ -142,7 +142,7 @@ test('of many processes the newest can be chosen', () => {
 
 test('a full ring drops the oldest frames and counts them', () => {
   const store = openStore();
-  for (let id = 0; id < 5_010; id++) store.add(request(id, 'orders'));
+  for (let id = 0; id < 5_010; id++) store.matcher.add(request(id, 'orders'));
   const { kept, notKept, rows, matching } = store.list(everything);
   expect([kept, notKept, rows.length, matching]).toEqual([5_000, 10, 60, 5_000]);
   expect(store.get(1)).toBeUndefined();
