@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { CourseConfig } from './course-config.ts';
 import { expectationSchema, type NamedCheck, namedCheckSchemas } from './named-checks.ts';
-import { panels, singlePanes } from './panes.ts';
+import { panels, singlePanes, timelineSubjects } from './panes.ts';
 import { partDrawingSchema } from './part-drawing.ts';
 import type { Prediction } from './prediction.ts';
 import { measureSchema, predictionWordsSchema } from './prediction-schema.ts';
@@ -182,6 +182,10 @@ export const labFileSchema = z.strictObject({
     .url()
     .optional()
     .describe('What the preview shows first. Default: port 8080 of the first machine.'),
+  timeline: z
+    .enum(timelineSubjects)
+    .optional()
+    .describe('What the timeline shows first. Default: all.'),
   downloads: z
     .array(z.string())
     .default([])

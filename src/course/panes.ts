@@ -1,7 +1,28 @@
 import { unknownName } from './schema-mistake.ts';
 
 /** The panels. `site/lab/panels/open-panel.ts` finds the code and the title of each by its name. */
-export const panels = ['cluster', 'frames', 'performance', 'topology', 'preview'] as const;
+export const panels = [
+  'cluster',
+  'frames',
+  'timeline',
+  'performance',
+  'topology',
+  'preview',
+] as const;
+
+/** What the timeline can show. */
+export const timelineSubjects = [
+  'all',
+  'writes',
+  'reads',
+  'groups',
+  'quorum',
+  'transactions',
+  'other',
+  'routine',
+] as const;
+
+export type TimelineSubject = (typeof timelineSubjects)[number];
 
 /** The panes that exist once in a lab. */
 export const singlePanes = ['editor', ...panels] as const;

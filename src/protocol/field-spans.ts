@@ -1,7 +1,7 @@
 import { ByteReader } from './byte-reader.ts';
 import { isKnownVersion } from './codec.ts';
 import { DecodeError, rethrowAt } from './errors.ts';
-import { isArray } from './internal/defaults.ts';
+import { defaultOf, isArray } from './internal/defaults.ts';
 import {
   type FieldForm,
   isPresent,
@@ -64,6 +64,31 @@ export function decodeWithSpans(
     if (!(error instanceof DecodeError)) throw error;
     return { fields, end: reader.position, error };
   }
+}
+
+/** Builds a message from its spans. If it was cut off, records have the bytes that are left, and later fields their defaults. */
+export function messageOfSpans(
+  struct: StructSchema,
+  spans: readonly FieldSpan[],
+  bytes: Uint8Array,
+): object {
+  const entries = struct.fields.map((field) => {
+    const span = spans.find(({ name }) => name === field.name);
+    const value = span && fieldValue(field.type, span, bytes);
+    return [field.name, value === undefined ? defaultOf(field, false) : value];
+  });
+  return Object.fromEntries(entries);
+}
+
+function fieldValue(
+  type: FieldType,
+  { value, children, end }: FieldSpan,
+  bytes: Uint8Array,
+): unknown {
+  if (value !== undefined) return typeof value === 'bigint' ? Number(value) : value;
+  if (isArray(type)) return children.map((child) => fieldValue(type[0], child, bytes));
+  if (typeof type === 'object') return messageOfSpans(type, children, bytes);
+  return type === 'records' ? bytes.subarray(end) : undefined;
 }
 
 interface SpanContext {

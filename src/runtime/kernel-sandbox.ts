@@ -46,6 +46,7 @@ export class KernelSandbox implements Sandbox {
   readonly #faultListeners = new Set<FaultListener>();
   readonly #watches = new Map<number, (path: string) => void>();
   #connections: PageConnections | undefined;
+  #control: SandboxControl | undefined;
   #keeping: KeepingState | undefined;
   #keepingListener: ((state: KeepingState) => void) | undefined;
   #perfListener: ((sample: PerfSample) => void) | undefined;
@@ -115,7 +116,8 @@ export class KernelSandbox implements Sandbox {
 
   async control(): Promise<SandboxControl> {
     const { KernelControl } = await import('./control/kernel-control.ts');
-    return new KernelControl(this, this.#kernel, this.#place.inspectorUrl);
+    this.#control ??= new KernelControl(this, this.#kernel, this.#place.inspectorUrl);
+    return this.#control;
   }
 
   keepNow(keepAs?: string): Promise<void> {

@@ -16,6 +16,7 @@ export const programs: ProgramRegistry = new Map([
   ['sh', loadShell],
   ['cluster-watcher', async () => (await import('./cluster-watcher-program.ts')).clusterWatcher],
   ['topic-watcher', async () => (await import('./topic-watcher-program.ts')).topicWatcher],
+  ['state-sampler', async () => (await import('./topic-watcher-program.ts')).stateSampler],
   ['drawing-watcher', async () => (await import('./topic-watcher-program.ts')).drawingWatcher],
   ['checker', async () => (await import('./checker-program.ts')).checker],
   ['systemctl', async () => (await import('./systemd/systemctl.ts')).systemctl],

@@ -3,6 +3,7 @@ import type { Program } from '../base/program.ts';
 import { TopicWatcher } from '../monitor/cluster/topic-watcher.ts';
 import { DrawingWatcher } from '../monitor/drawings/drawing-watcher.ts';
 import type { ReportKind } from '../monitor/drawings/reports.ts';
+import { StateSampler } from '../monitor/drawings/state-sampler.ts';
 import { portableCodecs } from '../protocol/records/portable-codecs.ts';
 
 /** `topic-watcher SERVERS TOPIC`: writes a line of JSON for each change of the topic, until its stdin ends. */
@@ -30,6 +31,20 @@ export const drawingWatcher: Program = {
     await watcher.run((reading) => {
       void ctx.stdout.write(`${JSON.stringify(reading)}\n`).catch(() => watcher.dispose());
     });
+    return 0;
+  },
+};
+
+/** `state-sampler SERVERS`: writes a line of JSON for each sample of the replicas or the groups. */
+export const stateSampler: Program = {
+  name: 'state-sampler',
+  async run(ctx) {
+    const [bootstrapServers = ''] = ctx.args;
+    const ports = { ...ctx, network: fromOutside(ctx.network, bootstrapServers) };
+    const sampler = new StateSampler(ports, bootstrapServers, (sample) => {
+      void ctx.stdout.write(`${JSON.stringify(sample)}\n`).catch(() => sampler.dispose());
+    });
+    await sampler.run();
     return 0;
   },
 };

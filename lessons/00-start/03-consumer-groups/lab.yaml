@@ -2,6 +2,7 @@ minutes: 20
 machines: [worker1]
 terminals: {tools: worker1, ann: worker1, bob: worker1, program: worker1}
 editorFiles: [/home/learner/kitchen/Cook.ts, /home/learner/kitchen/Billing.ts]
+timeline: groups
 start:
   - kafka-storage.sh format --ignore-formatted -t $(kafka-storage.sh random-uuid) -c $KAFKA_HOME/config/kraft/server.properties
   - kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties --override group.initial.rebalance.delay.ms=0 --override offsets.topic.num.partitions=1
@@ -18,7 +19,7 @@ steps:
     solution:
       - node ~/kitchen/Cook.ts ann > /tmp/ann.log 2>&1 &
   two:
-    show: ['group:kitchen', ann, bob]
+    show: [timeline, ann, bob]
     checks:
       members: {code: cooksAtWork, with: 2, withinMs: 20000}
     solution:

@@ -3,6 +3,7 @@ machines: [app, worker1, worker2, worker3]
 bootstrapServers: worker1:9092,worker2:9092,worker3:9092
 preset: 03-kraft/three-nodes
 editorFiles: [/home/learner/Sender.ts]
+timeline: writes
 start:
   - run: &start kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties && kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties
     machine: worker1
@@ -15,7 +16,7 @@ predictions:
     measure: {check: acks-one, number: 'lost (\d+)'}
 steps:
   copies:
-    show: ['replicas:payments', app]
+    show: [timeline, app]
     checks:
       topic:
         topic: {name: payments, partitions: 1, replicationFactor: 3, inSync: true}

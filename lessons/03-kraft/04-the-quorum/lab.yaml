@@ -2,6 +2,7 @@ minutes: 40
 machines: [worker1, worker2, worker3, worker4]
 preset: three-nodes
 bootstrapServers: worker1:9092,worker2:9092,worker3:9092
+timeline: quorum
 start:
   - run: kafka-storage.sh format --ignore-formatted -t Xk3vQ9mTRz6pYw1sLb0aBg -c $KAFKA_HOME/config/kraft/server.properties
     machine: worker1
@@ -22,7 +23,7 @@ predictions:
     measure: {check: election, number: 'now (\d+)'}
 steps:
   look:
-    show: [worker1, cluster, frames]
+    show: [worker1, cluster]
     checks:
       before:
         note:
@@ -31,7 +32,7 @@ steps:
     solution:
       - kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --status | tee ~/before.txt
   election:
-    show: [worker1, frames, cluster]
+    show: [timeline, worker1]
     checks:
       later-epoch:
         laterEpoch: {than: before.txt}

@@ -2,6 +2,7 @@ minutes: 30
 machines: [worker1]
 terminals: {producer: worker1, program: worker1, consumer: worker1}
 editorFiles: [/home/learner/payments/Payments.ts]
+timeline: transactions
 start:
   - kafka-storage.sh format --ignore-formatted -t $(kafka-storage.sh random-uuid) -c $KAFKA_HOME/config/kraft/server.properties
   - kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties --override group.initial.rebalance.delay.ms=0

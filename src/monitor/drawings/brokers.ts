@@ -64,6 +64,16 @@ export class Brokers implements Disposable {
     );
   }
 
+  /** Returns the names of all topics by their ids. Throws UnreachableError. */
+  async topicNames(): Promise<ReadonlyMap<string, string>> {
+    const answers = await Promise.all(
+      this.#nodes.map((node) => node.ask(metadataCall, { topics: null })),
+    );
+    if (answers.every((answer) => answer === undefined)) throw new UnreachableError('no broker');
+    const topics = answers.flatMap((answer) => answer?.topics ?? []);
+    return new Map(topics.map(({ topicId, name }) => [topicId, name ?? '']));
+  }
+
   /** Asks the leader, or another replica. Returns undefined if it does not respond or refuses. */
   async offset(
     question: keyof typeof questions,

@@ -3,16 +3,19 @@ import type { Connection, SocketAddress } from '../../base/network.ts';
 import type { Signal } from '../../base/program.ts';
 import type { TopicReport } from '../../monitor/cluster/topic-watcher.ts';
 import type { Reading, ReportKind, Reports } from '../../monitor/drawings/reports.ts';
+import type { StateSample, TopicIds } from '../../monitor/drawings/state-sampler.ts';
 import type { HostCalls, HostEvent } from '../host-calls.ts';
 import type { FrameList } from '../inspector/inspector-calls.ts';
 import type { KafkaServer } from '../kafka-servers.ts';
 import { computerName } from '../observer.ts';
 import type { Sandbox } from '../provider.ts';
 import type { RpcClient } from '../rpc.ts';
+import type { ArrowBatch } from '../timeline/arrow.ts';
 import { readJsonLines } from './json-lines.ts';
 import { toMachineState } from './machine-state.ts';
 import { PanelWatch } from './panel-watch.ts';
 import type {
+  ArrowInspection,
   ClusterListener,
   ClusterWatch,
   FrameInspection,
@@ -27,7 +30,7 @@ type Machines = Sandbox & {
 
 /** The switches of the machines, for the page. */
 export class KernelControl implements SandboxControl {
-  readonly #workerUrl: string;
+  readonly #inspection: WorkerInspection;
   readonly #sandbox: Machines;
   readonly #kernel: RpcClient<HostCalls, HostEvent>;
 
@@ -36,7 +39,8 @@ export class KernelControl implements SandboxControl {
     kernel: RpcClient<HostCalls, HostEvent>,
     inspectorWorkerUrl: string,
   ) {
-    this.#workerUrl = inspectorWorkerUrl;
+    const startWorker = () => new Worker(inspectorWorkerUrl, { type: 'module' });
+    this.#inspection = new WorkerInspection(startWorker, kernel);
     this.#sandbox = sandbox;
     this.#kernel = kernel;
   }
@@ -85,8 +89,15 @@ export class KernelControl implements SandboxControl {
   }
 
   inspectFrames(onList: (list: FrameList) => void): FrameInspection {
-    const worker = new Worker(this.#workerUrl, { type: 'module' });
-    return new WorkerInspection(worker, this.#kernel, onList);
+    return this.#inspection.frames(onList);
+  }
+
+  inspectArrows(onArrows: (batch: ArrowBatch) => void): ArrowInspection {
+    return this.#inspection.arrows(onArrows);
+  }
+
+  sampleStates(onSample: (sample: StateSample | TopicIds) => void): Disposable {
+    return this.#watch('state-sampler', [], onSample);
   }
 
   #watch<T>(program: string, args: readonly string[], onLine: (value: T) => void): Disposable {

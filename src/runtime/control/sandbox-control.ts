@@ -3,8 +3,11 @@ import type { Connection, SocketAddress } from '../../base/network.ts';
 import type { ClusterReport, PartitionView } from '../../monitor/cluster/cluster-report.ts';
 import type { TopicReport } from '../../monitor/cluster/topic-watcher.ts';
 import type { Reading, ReportKind, Reports } from '../../monitor/drawings/reports.ts';
+import type { StateSample, TopicIds } from '../../monitor/drawings/state-sampler.ts';
+import type { Exchange } from '../inspector/exchange-matcher.ts';
 import type { ExchangeDetail, FrameFilter, FrameList } from '../inspector/inspector-calls.ts';
 import type { KafkaServer } from '../kafka-servers.ts';
+import type { ArrowBatch } from '../timeline/arrow.ts';
 
 /** The switches of the lab's machines and network, and what the panels show. */
 export interface SandboxControl {
@@ -32,14 +35,26 @@ export interface SandboxControl {
   ): Disposable;
   /** Copies the data between processes until it is disposed. */
   inspectFrames(onList: (list: FrameList) => void): FrameInspection;
+  /** Reports the same data as the arrows of a sequence diagram, until it is disposed. */
+  inspectArrows(onArrows: (batch: ArrowBatch) => void): ArrowInspection;
+  /** Reads the replicas and the groups twice a second, until it is disposed. */
+  sampleStates(onSample: (sample: StateSample | TopicIds) => void): Disposable;
 }
 
-export interface FrameInspection {
+export interface FrameInspection extends Inspection {
   setFilter(filter: FrameFilter): void;
   /** Undefined when it is no longer kept. */
   detail(id: number): Promise<ExchangeDetail | undefined>;
   clear(): void;
-  /** While it is paused no process copies anything. */
+}
+
+export interface ArrowInspection extends Inspection {
+  nameTopics(ids: TopicIds['ids']): void;
+  decode(exchange: Exchange): Promise<ExchangeDetail>;
+}
+
+export interface Inspection {
+  /** While all inspections are paused, no process copies anything. */
   setPaused(isPaused: boolean): void;
   dispose(): void;
 }

@@ -71,7 +71,9 @@ test('the inspector has a worker and taps while it is open, and closed neither',
   expect(isTapped(before)()).toEqual([false, false]);
   const lists: FrameList[] = [];
   const worker = new InThreadWorker();
-  const inspection = new WorkerInspection(worker, connectKernel(), (list) => lists.push(list));
+  const inspection = new WorkerInspection(() => worker, connectKernel()).frames((list) =>
+    lists.push(list),
+  );
   await expect.poll(isTapped(before)).toEqual([true, true]);
   const during = await connect(9_093);
   await expect.poll(isTapped(during)).toEqual([true, true]);
@@ -87,7 +89,9 @@ test('a paused inspector has no taps, and goes on with the connections that ther
   const ends = await connect(9_092);
   const lists: FrameList[] = [];
   const worker = new InThreadWorker();
-  const inspection = new WorkerInspection(worker, connectKernel(), (list) => lists.push(list));
+  const inspection = new WorkerInspection(() => worker, connectKernel()).frames((list) =>
+    lists.push(list),
+  );
   await expect.poll(isTapped(ends)).toEqual([true, true]);
   inspection.setPaused(true);
   await expect.poll(isTapped(ends)).toEqual([false, false]);
@@ -97,4 +101,27 @@ test('a paused inspector has no taps, and goes on with the connections that ther
   ends[0].write([Uint8Array.of(0, 0, 0, 4, 1, 2, 3, 4)]);
   await expect.poll(() => lists.at(-1)?.rows.length).toBe(1);
   inspection.dispose();
+});
+
+test('the list and the timeline share one worker and one tap, which end with the last of them', async () => {
+  const ends = await connect(9_092);
+  const workers: InThreadWorker[] = [];
+  const shared = new WorkerInspection(
+    () => workers[workers.push(new InThreadWorker()) - 1]!,
+    connectKernel(),
+  );
+  const lists: FrameList[] = [];
+  const apis: string[] = [];
+  const frames = shared.frames((list) => lists.push(list));
+  const timeline = shared.arrows(({ arrows }) => apis.push(...arrows.map(({ api }) => api)));
+  frames.setPaused(true);
+  await expect.poll(isTapped(ends)).toEqual([true, true]);
+  ends[0].write([Uint8Array.of(0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, 0, 0)]);
+  await expect.poll(() => apis).toEqual(['ApiVersions']);
+  expect(lists.flatMap(({ rows }) => rows)).toEqual([]);
+  frames.dispose();
+  expect(workers).toEqual([{ isTerminated: false }]);
+  timeline.dispose();
+  expect(workers).toEqual([{ isTerminated: true }]);
+  await expect.poll(isTapped(ends)).toEqual([false, false]);
 });

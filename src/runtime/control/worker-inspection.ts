@@ -1,13 +1,9 @@
 import type { HostCalls, HostEvent } from '../host-calls.ts';
-import type {
-  ExchangeDetail,
-  FrameFilter,
-  FrameList,
-  InspectorCalls,
-} from '../inspector/inspector-calls.ts';
+import type { FrameList, InspectorCalls, Reader } from '../inspector/inspector-calls.ts';
 import { openChannel } from '../port.ts';
 import { RpcClient } from '../rpc.ts';
-import type { FrameInspection } from './sandbox-control.ts';
+import type { ArrowBatch } from '../timeline/arrow.ts';
+import type { ArrowInspection, FrameInspection, Inspection } from './sandbox-control.ts';
 
 /** The part of a worker that is needed here. Its first message is the page's port. */
 export interface InspectorWorker {
@@ -15,53 +11,85 @@ export interface InspectorWorker {
   terminate(): void;
 }
 
-/** The frame inspector in a worker of its own. The kernel sends it frames while it is not paused. */
-export class WorkerInspection implements FrameInspection {
+type InspectorEvent = FrameList | ArrowBatch;
+type Inspector = RpcClient<InspectorCalls, InspectorEvent>;
+
+/**
+ * The frame inspector in a worker of its own, shared by the list of frames and the timeline. The
+ * worker runs while one of them is open, and the kernel's tap while one of them is not paused.
+ */
+export class WorkerInspection {
+  readonly #startWorker: () => InspectorWorker;
   readonly #kernel: RpcClient<HostCalls, HostEvent>;
-  readonly #worker: InspectorWorker;
-  readonly #inspector: RpcClient<InspectorCalls, FrameList>;
-  #isTapped = false;
+  readonly #open = new Map<Reader, (event: InspectorEvent) => void>();
+  readonly #reading = new Set<Reader>();
+  #running: { readonly worker: InspectorWorker; readonly inspector: Inspector } | undefined;
 
-  constructor(
-    worker: InspectorWorker,
-    kernel: RpcClient<HostCalls, HostEvent>,
-    onList: (list: FrameList) => void,
-  ) {
+  constructor(startWorker: () => InspectorWorker, kernel: RpcClient<HostCalls, HostEvent>) {
+    this.#startWorker = startWorker;
     this.#kernel = kernel;
-    this.#worker = worker;
+  }
+
+  frames(onList: (list: FrameList) => void): FrameInspection {
+    const inspector = this.#inspector();
+    inspector.post('setFilter', { api: '', process: '', text: '' });
+    return {
+      ...this.#openReader('frames', (event) => event.event === 'frames' && onList(event)),
+      setFilter: (filter) => inspector.post('setFilter', filter),
+      detail: (id) => inspector.call('detail', { id }),
+      clear: () => inspector.post('clear', {}),
+    };
+  }
+
+  arrows(onArrows: (batch: ArrowBatch) => void): ArrowInspection {
+    const inspector = this.#inspector();
+    return {
+      ...this.#openReader('arrows', (event) => event.event === 'arrows' && onArrows(event)),
+      nameTopics: (ids) => inspector.post('nameTopics', { ids }),
+      decode: (exchange) => inspector.call('decode', { exchange }),
+    };
+  }
+
+  #inspector(): Inspector {
+    if (this.#running !== undefined) return this.#running.inspector;
+    const worker = this.#startWorker();
     const [near, far] = openChannel();
-    this.#worker.postMessage(far.raw, [far.raw]);
-    this.#inspector = new RpcClient(near);
-    this.#inspector.onEvent(onList);
-    this.setPaused(false);
+    worker.postMessage(far.raw, [far.raw]);
+    const inspector: Inspector = new RpcClient(near);
+    inspector.onEvent((event) => this.#open.get(event.event)?.(event));
+    this.#running = { worker, inspector };
+    return inspector;
   }
 
-  setFilter(filter: FrameFilter): void {
-    this.#inspector.post('setFilter', filter);
+  #openReader(reader: Reader, onEvent: (event: InspectorEvent) => void): Inspection {
+    this.#open.set(reader, onEvent);
+    this.#setReading(reader, true);
+    const isOpen = () => this.#open.get(reader) === onEvent;
+    return {
+      setPaused: (isPaused) => isOpen() && this.#setReading(reader, !isPaused),
+      dispose: () => isOpen() && this.#close(reader),
+    };
   }
 
-  detail(id: number): Promise<ExchangeDetail | undefined> {
-    return this.#inspector.call('detail', { id });
+  #close(reader: Reader): void {
+    this.#setReading(reader, false);
+    this.#open.delete(reader);
+    if (reader === 'frames') this.#inspector().post('clear', {});
+    if (0 < this.#open.size) return;
+    this.#running?.worker.terminate();
+    this.#running = undefined;
   }
 
-  clear(): void {
-    this.#inspector.post('clear', {});
-  }
-
-  setPaused(isPaused: boolean): void {
-    if (isPaused !== this.#isTapped) return;
-    this.#isTapped = !isPaused;
-    if (isPaused) {
-      this.#kernel.post('setTap', {});
-      return;
+  #setReading(reader: Reader, isReading: boolean): void {
+    const wasTapped = 0 < this.#reading.size;
+    if (isReading) this.#reading.add(reader);
+    else this.#reading.delete(reader);
+    this.#inspector().post('setReaders', { readers: [...this.#reading] });
+    if (this.#reading.size === 0) this.#kernel.post('setTap', {});
+    else if (!wasTapped) {
+      const [near, far] = openChannel();
+      this.#inspector().post('setSource', { port: near.raw }, [near.raw]);
+      this.#kernel.post('setTap', { port: far.raw }, [far.raw]);
     }
-    const [near, far] = openChannel();
-    this.#inspector.post('setSource', { port: near.raw }, [near.raw]);
-    this.#kernel.post('setTap', { port: far.raw }, [far.raw]);
-  }
-
-  dispose(): void {
-    this.setPaused(true);
-    this.#worker.terminate();
   }
 }

@@ -1,10 +1,10 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
-import { browserClock } from '../../host/browser/browser-clock.ts';
 import { observerAddress } from '../observer.ts';
 import { wrapPort } from '../port.ts';
 import type { WorkerConnection } from '../process/worker-connection.ts';
 import { ProcessTap } from './frame-tap.ts';
+import { preciseClock } from './precise-clock.ts';
 
 /** The connections of a process that the inspector sees. Those of the observer are left out. */
 export class ConnectionTaps implements Disposable {
@@ -12,7 +12,7 @@ export class ConnectionTaps implements Disposable {
   readonly #tapped = new Set<WorkerConnection>();
 
   constructor(port: object, scheduler: Scheduler) {
-    this.#tap = new ProcessTap(wrapPort(port), browserClock, scheduler);
+    this.#tap = new ProcessTap(wrapPort(port), preciseClock, scheduler);
   }
 
   add(connection: WorkerConnection, isFromStart: boolean): void {

@@ -1,8 +1,9 @@
 import { type Port, wrapPort } from '../port.ts';
 import { type Handlers, serveCalls } from '../rpc.ts';
+import { ArrowReader } from '../timeline/arrow-reader.ts';
 import { detailOf } from './frame-detail.ts';
 import { FrameStore } from './frame-store.ts';
-import type { FrameFilter, InspectorCalls } from './inspector-calls.ts';
+import type { FrameFilter, InspectorCalls, Reader } from './inspector-calls.ts';
 import type { TapBatch, TapMessage } from './tap-messages.ts';
 
 const tellEveryMs = 200;
@@ -15,6 +16,10 @@ export class FrameInspector {
   readonly #page: Port;
   readonly #later: (delayMs: number, task: () => void) => void;
   readonly #store = new FrameStore();
+  readonly #arrows = new ArrowReader();
+  readonly #matchers = { frames: this.#store.matcher, arrows: this.#arrows.matcher };
+  #readers: readonly Reader[] = [];
+  #hasListChanged = false;
   #source: Port | undefined;
   #filter: FrameFilter = { api: '', process: '', text: '' };
   #isTellingSoon = false;
@@ -29,8 +34,16 @@ export class FrameInspector {
   #calls(): Handlers<InspectorCalls> {
     return {
       setSource: ({ port }) => this.#listen(wrapPort(port)),
+      setReaders: ({ readers }) => {
+        this.#readers = readers;
+      },
+      nameTopics: ({ ids }) => {
+        for (const [id, name] of ids) this.#arrows.topicNames.set(id, name);
+      },
+      decode: ({ exchange }) => detailOf(exchange),
       setFilter: (filter) => {
         this.#filter = filter;
+        this.#hasListChanged = true;
         this.#tellSoon();
       },
       detail: ({ id }) => {
@@ -39,6 +52,7 @@ export class FrameInspector {
       },
       clear: () => {
         this.#store.clear();
+        this.#hasListChanged = true;
         this.#tellSoon();
       },
     };
@@ -47,31 +61,42 @@ export class FrameInspector {
   #listen(source: Port): void {
     this.#source?.close();
     this.#source = source;
-    this.#store.matcher.forgetConnections();
+    for (const matcher of Object.values(this.#matchers)) matcher.forgetConnections();
     source.onMessage((message) => this.#take(message as TapMessage));
   }
 
   #take(message: TapMessage): void {
+    const matchers = Object.values(this.#matchers);
     switch (message.kind) {
       case 'process':
         wrapPort(message.port).onMessage((batch) => this.#takeBatch(batch as TapBatch));
         break;
       case 'connection':
-        this.#store.matcher.addConnection(message.connection);
+        for (const matcher of matchers) matcher.addConnection(message.connection);
         break;
       case 'closed':
         // The last frames of both ends may still arrive.
-        this.#later(lastFramesMs, () => this.#store.matcher.closeConnection(message.connection));
+        this.#later(lastFramesMs, () => {
+          for (const matcher of matchers) matcher.closeConnection(message.connection);
+        });
+        break;
+      case 'exited':
+        if (this.#readers.includes('arrows')) this.#arrows.addExit(message.process, message.atMs);
+        this.#tellSoon();
         break;
     }
   }
 
   #takeBatch({ frames, lost }: TapBatch): void {
-    this.#newFrames += frames.length;
-    for (const frame of frames) this.#store.matcher.add(frame);
-    for (const loss of lost) {
-      this.#newFrames += loss.frames;
-      this.#store.lose(loss);
+    const lostFrames = lost.reduce((sum, loss) => sum + loss.frames, 0);
+    this.#newFrames += frames.length + lostFrames;
+    for (const reader of this.#readers) {
+      for (const frame of frames) this.#matchers[reader].add(frame);
+    }
+    if (this.#readers.includes('arrows')) this.#arrows.lose(lostFrames, Date.now());
+    if (this.#readers.includes('frames')) {
+      this.#store.lose({ frames: lostFrames });
+      this.#hasListChanged = true;
     }
     this.#tellSoon();
   }
@@ -82,7 +107,10 @@ export class FrameInspector {
     this.#later(floodFrames < this.#newFrames ? tellFloodEveryMs : tellEveryMs, () => {
       this.#isTellingSoon = false;
       this.#newFrames = 0;
-      this.#page.post(this.#store.list(this.#filter));
+      if (this.#hasListChanged) this.#page.post(this.#store.list(this.#filter));
+      this.#hasListChanged = false;
+      const batch = this.#arrows.take();
+      if (0 < batch.arrows.length || batch.gap !== undefined) this.#page.post(batch);
     });
   }
 }

@@ -1,7 +1,17 @@
+import type { TopicIds } from '../../monitor/drawings/state-sampler.ts';
+import type { Exchange } from './exchange-matcher.ts';
+
+/** The list of frames, and the timeline. Each gets the event of its name. */
+export type Reader = 'frames' | 'arrows';
+
 /** The calls of the page to the inspector's worker, and the worker's events. All data is plain and limited in size. */
 export interface InspectorCalls {
   /** Connects the kernel's end of the tap and closes the earlier tap. */
   setSource(a: { port: object }): void;
+  /** Names the readers that are not paused. */
+  setReaders(a: { readers: readonly Reader[] }): void;
+  nameTopics(a: Pick<TopicIds, 'ids'>): void;
+  decode(a: { exchange: Exchange }): ExchangeDetail;
   setFilter(a: FrameFilter): void;
   /** Undefined when the exchange is no longer kept. */
   detail(a: { id: number }): ExchangeDetail | undefined;

@@ -6,7 +6,8 @@ export type TapMessage =
   /** A process; its frames come over the port. */
   | { readonly kind: 'process'; readonly port: object }
   | { readonly kind: 'connection'; readonly connection: TappedConnection }
-  | { readonly kind: 'closed'; readonly connection: number };
+  | { readonly kind: 'closed'; readonly connection: number }
+  | { readonly kind: 'exited'; readonly process: TappedProcess; readonly atMs: number };
 
 export interface TappedConnection {
   readonly id: number;
@@ -14,11 +15,14 @@ export interface TappedConnection {
   readonly server: TappedEnd;
 }
 
-export interface TappedEnd {
+export interface TappedProcess {
   readonly machine: string;
   readonly pid: number;
   /** The program and its arguments. */
   readonly command: readonly string[];
+}
+
+export interface TappedEnd extends TappedProcess {
   readonly host: string;
   readonly port: number;
 }

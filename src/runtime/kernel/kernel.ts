@@ -172,8 +172,7 @@ function countCalls(port: Port, process: KernelProcess): Port {
 }
 
 const observerFiles = Object.fromEntries(
-  ['cluster-watcher', 'topic-watcher', 'drawing-watcher', 'checker'].map((name) => [
-    `/usr/bin/${name}`,
-    { content: programFile(name) },
-  ]),
+  ['cluster-watcher', 'topic-watcher', 'drawing-watcher', 'state-sampler', 'checker'].map(
+    (name) => [`/usr/bin/${name}`, { content: programFile(name) }],
+  ),
 );

@@ -1,6 +1,7 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { SocketAddress } from '../../base/network.ts';
-import type { TapMessage, TappedEnd } from '../inspector/tap-messages.ts';
+import { preciseClock } from '../inspector/precise-clock.ts';
+import type { TapMessage, TappedEnd, TappedProcess } from '../inspector/tap-messages.ts';
 import { observerName } from '../observer.ts';
 import type { Port } from '../port.ts';
 import type { Endpoint } from './endpoint.ts';
@@ -45,7 +46,8 @@ export class SwitchboardTaps implements Disposable {
   }
 
   gone(endpoint: Endpoint): void {
-    this.#tapped.delete(endpoint);
+    if (!this.#tapped.delete(endpoint)) return;
+    this.#tell({ kind: 'exited', process: processOf(endpoint), atMs: preciseClock.nowMs() });
   }
 
   dispose(): void {
@@ -68,6 +70,10 @@ export class SwitchboardTaps implements Disposable {
 }
 
 function describe(endpoint: Endpoint, { host, port }: SocketAddress): TappedEnd {
+  return { ...processOf(endpoint), host, port };
+}
+
+function processOf(endpoint: Endpoint): TappedProcess {
   const { pid, command } = endpoint.identity ?? { pid: 0, command: ['page'] };
-  return { machine: endpoint.machine, pid, command, host, port };
+  return { machine: endpoint.machine, pid, command };
 }

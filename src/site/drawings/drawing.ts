@@ -28,6 +28,8 @@ export interface Cell {
   /** A small line above the text, such as an offset. */
   readonly label?: string | undefined;
   readonly text: string;
+  /** A role, a member or a state has round ends. Only records are square. */
+  readonly isState?: boolean | undefined;
 }
 
 /**

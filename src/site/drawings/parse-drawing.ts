@@ -45,7 +45,7 @@ function addRow(box: { rows: Row[] } | undefined, line: string): void {
 function cellsOf(text: string): readonly Cell[] {
   const pieces = text.split(/(\[[^[\]]*\])/).map((piece) => piece.trim());
   return pieces.filter(Boolean).map((piece): Cell => {
-    const inside = /^\[(.*)\]$/.exec(piece)?.[1];
+    const [, state, inside = state] = /^\[(?:\((.*)\)|(.*))\]$/.exec(piece) ?? [];
     if (inside === undefined) {
       if (/[[\]]/.test(piece)) throw new DrawingError(`"${text}" has a bracket without a partner`);
       return { look: 'words', text: piece.replaceAll('->', '→').replaceAll('<-', '←') };
@@ -53,6 +53,6 @@ function cellsOf(text: string): readonly Cell[] {
     const look = looks[inside.charAt(0)];
     const [first = '', second] = inside.slice(look === undefined ? 0 : 1).split('|');
     const words = second === undefined ? { text: first } : { label: first, text: second };
-    return { look: look ?? 'done', ...words };
+    return { look: look ?? 'done', ...words, ...(state !== undefined && { isState: true }) };
   });
 }

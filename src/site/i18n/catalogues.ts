@@ -23,6 +23,7 @@ import { performanceTexts } from './performance-texts.ts';
 import { siteTexts } from './site-texts.ts';
 import { stepTexts } from './step-texts.ts';
 import { teachTexts } from './teach-texts.ts';
+import { timelineTexts } from './timeline-texts.ts';
 import { workbenchTexts } from './workbench-texts.ts';
 
 /** The catalogues whose texts a course can replace. Only the build imports this list. */
@@ -48,6 +49,7 @@ export const catalogues: readonly Catalogue<unknown>[] = [
   siteTexts,
   stepTexts,
   teachTexts,
+  timelineTexts,
   toolPurposes,
   transferTexts,
   windowLabPage,

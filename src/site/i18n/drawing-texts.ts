@@ -59,6 +59,17 @@ const en = {
   inOpenWindow: 'result can change',
   inClosedWindow: 'final',
   late: 'late, dropped',
+  quorum: 'controller quorum',
+  candidate: 'candidate',
+  voted: 'has voted',
+  resigned: 'resigned',
+  outOfTouch: 'out of touch',
+  noMajority: 'not on a majority yet',
+  transaction: 'transaction {name}',
+  noTransaction: 'no transaction yet',
+  addedPartition: 'added',
+  producerAndEpoch: 'producer id {producerId} · epoch {producerEpoch}',
+  asProducerKnows: 'as the producer knows it',
 } as const;
 
 export type DrawingTexts = Readonly<Record<keyof typeof en, string>>;
@@ -121,6 +132,17 @@ const zh: DrawingTexts = {
   inOpenWindow: '结果还会变',
   inClosedWindow: '结果已确定',
   late: '迟到，被丢弃',
+  quorum: 'controller quorum',
+  candidate: '候选人',
+  voted: '已投票',
+  resigned: '已辞任',
+  outOfTouch: '失联',
+  noMajority: '尚未同步到多数节点',
+  transaction: '事务 {name}',
+  noTransaction: '尚未开始事务',
+  addedPartition: '已加入事务',
+  producerAndEpoch: 'producer id {producerId} · epoch {producerEpoch}',
+  asProducerKnows: '生产者所知的状态',
 };
 
 export const drawingTexts: Catalogue<DrawingTexts> & { readonly zh: DrawingTexts } = named(

@@ -111,6 +111,7 @@ export const en = {
   keyRight: 'Right',
   terminalEnded: 'The shell exited with code {code}. Press Enter for a new one.',
   panelCluster: 'Cluster',
+  panelTimeline: 'Timeline',
   panelFrames: 'Frames',
   panelPerformance: 'Performance',
   panelPreview: 'Preview',

@@ -114,6 +114,7 @@ export const zh: LessonTexts = {
   keyRight: '右',
   terminalEnded: 'Shell 已结束，退出码 {code}。按回车键重新打开。',
   panelCluster: '集群',
+  panelTimeline: '时间线',
   panelFrames: '报文',
   panelPerformance: '性能',
   panelPreview: '预览',

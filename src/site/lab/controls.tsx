@@ -8,6 +8,8 @@ const icons = {
   restore: 'M12.5 7H9V3.5M9 7l4-4M3.5 9H7v3.5M7 9l-4 4',
   up: 'm4 10 4-4 4 4',
   down: 'm4 6 4 4 4-4',
+  left: 'm10 4-4 4 4 4',
+  right: 'm6 4 4 4-4 4',
   add: 'M8 3v10M3 8h10',
   remove: 'M3 8h10',
   arrange: 'M2.5 3h11v10h-11zM9 3v10M2.5 9H9',

@@ -22,6 +22,7 @@ const components: Readonly<Record<string, string>> = {
   RecordPath: '',
   RunChart: 'kind? caption only?',
   Step: 'id',
+  Timeline: 'of caption',
   TopicDrawing: 'topic caption',
   Transcript: 'name caption',
   WebPage: 'url',

@@ -8,10 +8,10 @@ export function durationText(durationMs: number): string {
   return `${Math.round(durationMs / 60_000)} min`;
 }
 
-/** Formats the time of day with tenths of a second: `13:05:02.3`. */
-export function clockText(atMs: number): string {
+/** Formats the time of day with fractions of a second: `13:05:02.3`. */
+export function clockText(atMs: number, decimals = 1): string {
   const at = new Date(atMs);
   const two = (value: number) => String(value).padStart(2, '0');
-  const tenths = Math.floor(at.getMilliseconds() / 100);
-  return `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}.${tenths}`;
+  const fraction = String(at.getMilliseconds()).padStart(3, '0').slice(0, decimals);
+  return `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}.${fraction}`;
 }

@@ -17,7 +17,8 @@ export function titleOf(panel: Panel, text: LessonTexts): string {
 }
 
 /** Opens a panel or a live drawing, such as `cluster` or `topic:orders`. */
-export async function openPanel(name: string, context: PanelContext, lang: string): Promise<Pane> {
+export async function openPanel(name: string, context: PanelContext): Promise<Pane> {
+  const { lang } = context;
   const topic = topicOfPane(name);
   if (topic !== undefined)
     return (await import('./topic/topic-pane.tsx')).topicPane(topic, context, lang);

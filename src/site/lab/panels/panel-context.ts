@@ -1,3 +1,4 @@
+import type { TimelineSubject } from '../../../course/panes.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import type { PanelTexts } from '../../i18n/panel-en.ts';
@@ -6,10 +7,13 @@ import type { PanelTexts } from '../../i18n/panel-en.ts';
 export interface PanelContext {
   readonly sandbox: Sandbox;
   readonly lessonId: string;
+  readonly lang: string;
   readonly strings: LessonTexts;
   readonly text: PanelTexts;
   /** The web page that the current step is about. */
   readonly pageUrl: string;
+  /** What the lesson's timeline is about. */
+  readonly timelineSubject: TimelineSubject;
   /** Shows a line of a file in the editor. */
   openLine(machine: string, path: string, line: number): void;
 }

@@ -172,11 +172,13 @@ export class LabPanes {
     const panel: PanelContext = {
       sandbox: sandbox(),
       lessonId: id,
+      lang,
       strings: context.text,
       text: textsIn(panelTexts, lang),
       pageUrl: this.#follower.page ?? lab.preview ?? `http://${lab.machines[0]}:8080/`,
+      timelineSubject: lab.timeline ?? 'all',
       openLine: (machine, path, line) => void this.openFile(machine, path, { line }),
     };
-    return await openPanel(name, panel, lang);
+    return await openPanel(name, panel);
   }
 }

@@ -29,7 +29,7 @@ const terminalPadding = 11;
 /** Twelve lines. */
 const editorHeight = 222;
 const drawingHeight = 170;
-/** A web page, or the performance charts with three runs. */
+/** A web page, the timeline, or the performance charts with three runs. */
 const pageHeight = 370;
 const clusterRowHeight = 44;
 const clusterHeight = 230;
@@ -120,7 +120,7 @@ function claimsOf(
   const lines = (count: number) => heightOfRows(count, metrics);
   const isDrawing = (row: number) => rows[row]?.every((pane) => kindOf(pane) === 'topic');
   const isPage = (row: number) =>
-    rows[row]?.some((pane) => ['preview', 'performance'].includes(pane));
+    rows[row]?.some((pane) => ['preview', 'performance', 'timeline'].includes(pane));
   const isClusterInUse = use.recent[0] === 'cluster';
   const alone = views.length === 0 ? lead : [];
   return [

@@ -23,7 +23,9 @@ export function drawGroup(report: GroupReport, text: DrawingTexts): Drawing {
     rows: partitions.map((partition) => groupRow(partition, text)),
   }));
   if (boxes.length === 0) boxes.push({ title: '', note, rows: [] });
-  if (0 < idle.length) boxes.push({ title: text.idle, note: idle.join(', '), rows: [] });
+  // During a rebalance, no member has a partition.
+  if (0 < idle.length && !state.endsWith('Rebalance'))
+    boxes.push({ title: text.idle, note: idle.join(', '), rows: [] });
   const legend: Cell[] = [
     { look: 'done', text: text.committed },
     { look: 'waiting', text: text.lag },
@@ -38,6 +40,7 @@ function groupRow(each: GroupPartition, text: DrawingTexts): Row {
   const target: Cell = {
     look: member === undefined ? 'ahead' : 'here',
     text: member ?? text.noMember,
+    isState: true,
   };
   if (end === undefined) return { name, note: text.noLeader, cells: [], target };
   if (committed === undefined)

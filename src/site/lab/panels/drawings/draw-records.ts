@@ -59,7 +59,9 @@ export function drawTable(report: TableReport, text: DrawingTexts): Drawing {
       ),
     })),
   };
-  const cells = report.rows.map(([label, value]): Cell => ({ look: 'here', label, text: value }));
+  const cells = report.rows.map(
+    ([label, value]): Cell => ({ look: 'here', label, text: value, isState: true }),
+  );
   if (report.rows.length < report.rowCount) cells.push({ look: 'words', text: '…' });
   const note = fill(text.tableNote, { count: report.rowCount });
   const table: Box = { title: text.tableTitle, note, rows: [{ cells }] };

@@ -76,10 +76,17 @@ function RowView({ row, legend }: WithLegend<{ row: Row }>): VNode {
   );
 }
 
-function CellView({ cell: { look, label, text }, legend }: WithLegend<{ cell: Cell }>): VNode {
+function CellView({
+  cell: { look, label, text, isState },
+  legend,
+}: WithLegend<{ cell: Cell }>): VNode {
   const meaning = legend.find((each) => each.look === look)?.text;
   return (
-    <span data-look={look} title={[label, text].filter(Boolean).join(' ')}>
+    <span
+      data-look={look}
+      class={isState ? 'is-state' : undefined}
+      title={[label, text].filter(Boolean).join(' ')}
+    >
       {label !== undefined && <small>{label} </small>}
       <span>{text}</span>
       {meaning !== undefined && <span class="visually-hidden">{` (${meaning}) `}</span>}

@@ -12,9 +12,13 @@ import { bytesOfField, FieldList, fieldAt } from './field-list.tsx';
 const copiedMs = 1_500;
 
 /** Shows the request or the response of an exchange. The choice between them stays for the next exchange. */
-export function FrameView(props: { detail: ExchangeDetail; text: PanelTexts }): VNode | null {
-  const { detail, text } = props;
-  const [side, setSide] = useState<FrameDetail['side']>('request');
+export function FrameView(props: {
+  detail: ExchangeDetail;
+  firstSide?: FrameDetail['side'] | undefined;
+  text: PanelTexts;
+}): VNode | null {
+  const { detail, firstSide = 'request', text } = props;
+  const [side, setSide] = useState(firstSide);
   const part = detail.parts.find((each) => each.side === side) ?? detail.parts[0];
   if (part === undefined) return null;
   return (

@@ -1,0 +1,243 @@
+import { expect, test } from 'vitest';
+import { RecordedCluster } from '../../testing/timeline/recorded-cluster.ts';
+import {
+  cook,
+  producerOf,
+  recordScene,
+  send,
+  startThreeNodes,
+} from '../../testing/timeline/scenes.ts';
+import { detailOf } from '../inspector/frame-detail.ts';
+import { statesAt } from './past-state.ts';
+import type { RecordedRun } from './recorded-run.ts';
+import { trackBytesMax } from './recording.ts';
+import { stepsOf, unfoldedSubjects } from './steps.ts';
+
+const everything = [...unfoldedSubjects, 'routine'] as const;
+const said = ({ steps }: Pick<RecordedRun, 'steps'>) =>
+  steps.flatMap((step) => (step.kind === 'arrow' ? [step.arrow.says] : []));
+const rowsOf = (table: string) =>
+  table
+    .trim()
+    .split('\n')
+    .slice(1)
+    .map((line) => line.trim().split(/\s+/));
+
+test('a write with acks=all reaches the leader, then each follower, and is then acknowledged', async () => {
+  const run = await recordScene('produce');
+  expect(said(run).join(' ')).toBe(
+    'produceAcksAll replicate replicate confirmOffset confirmOffset storedOnIsr',
+  );
+  const copies = run.states.map(([state]) => {
+    const { replicas, highWatermark } = state.report.partitions[0];
+    return `${replicas.filter((each) => each.logEndOffset === 4).length} copies, HW ${highWatermark}`;
+  });
+  expect([...new Set(copies)]).toEqual([
+    '0 copies, HW 3',
+    '1 copies, HW 3',
+    '2 copies, HW 3',
+    '3 copies, HW 4',
+  ]);
+});
+
+test('a rebalance passes through the states of the classic protocol', async () => {
+  const run = await recordScene('rebalance');
+  const states = run.states.map(([{ report }]) => report.state);
+  expect(states.filter((state, at) => state !== states[at - 1])).toEqual([
+    'Stable',
+    'PreparingRebalance',
+    'CompletingRebalance',
+    'Stable',
+  ]);
+  expect(run.states.at(-1)[0].report.partitions.map(({ member }) => member)).toEqual([
+    'ann',
+    'bob',
+  ]);
+  expect(said(run)).not.toContain('heartbeat');
+  expect(run.steps.find(({ kind }) => kind === 'fold').count).toBeGreaterThan(0);
+});
+
+test('an election has a candidate, a vote and one leader', async () => {
+  const run = await recordScene('election');
+  const roles = run.states.map(([{ report }]) =>
+    report.voters
+      .map(({ role }) => role)
+      .sort()
+      .join(),
+  );
+  expect([...new Set(roles)]).toEqual([
+    'follower,follower,leader',
+    'follower,follower,silent',
+    'candidate,follower,silent',
+    'candidate,silent,voted',
+    'leader,silent,voted',
+    'follower,leader,silent',
+  ]);
+});
+
+test('a transaction is open until the coordinator has logged its decision', async () => {
+  const run = await recordScene('transaction');
+  const stateAt = (says) =>
+    run.states[run.steps.findIndex(({ arrow }) => arrow?.says === says)][0].report.at(-1).state;
+  expect(['producerEpoch', 'commitTransaction', 'decided'].map(stateAt)).toEqual([
+    'initialised',
+    'open',
+    'committed',
+  ]);
+});
+
+test('each frame of the inspector is one arrow, which opens the same fields', async () => {
+  const cluster = await startThreeNodes();
+  await cluster.tool(
+    'kafka-topics.sh --create --topic orders --partitions 2 --replication-factor 3',
+  );
+  void cook(cluster, 'ann');
+  await send(cluster, producerOf(cluster), 'orders', 3);
+  await cluster.scheduler.advance(6_000);
+  const arrows = cluster.recording.arrowsOf(everything);
+  const { kept } = cluster.frames.list({ api: '', process: '', text: '' });
+  expect(kept).toBeGreaterThan(100);
+  for (let id = 1; id <= kept; id++) {
+    const detail = detailOf(cluster.frames.get(id));
+    const { api, from, to, responseBytes } = detail.row;
+    if (responseBytes === undefined) continue;
+    const own = arrows.filter(({ exchange }) => exchange.id === id);
+    expect(own.map((each) => [each.side, each.api, each.from.machine, each.to.machine])).toEqual([
+      ['request', api, from.machine, to.machine],
+      ['response', api, to.machine, from.machine],
+    ]);
+    if (api !== 'Envelope')
+      expect(detailOf(own[1].exchange).parts.map(({ json }) => json)).toEqual(
+        detail.parts.map(({ json }) => json),
+      );
+  }
+});
+
+test.each(['classic', 'consumer'])(
+  'past states are what the tools printed then, with the %s protocol',
+  async (protocol) => {
+    const cluster = await startThreeNodes();
+    await cluster.tool(
+      'kafka-topics.sh --create --topic orders --partitions 3 --replication-factor 3',
+    );
+    const producer = producerOf(cluster);
+    const leaderId = cluster.activeController;
+    const events = [
+      () => void cook(cluster, 'ann', { 'group.protocol': protocol }),
+      () => void cook(cluster, 'bob', { 'group.protocol': protocol }),
+      () => cluster.crash(leaderId),
+      () => cluster.start(leaderId),
+    ];
+    const printed = new Map();
+    for (const event of events) {
+      await event();
+      await send(cluster, producer, 'orders', 9);
+      await cluster.scheduler.advance(25_000);
+      const topic = await cluster.tool('kafka-topics.sh --describe --topic orders');
+      const group = await cluster.tool('kafka-consumer-groups.sh --describe --group kitchen');
+      const quorum = await cluster.tool('kafka-metadata-quorum.sh describe --status');
+      printed.set(cluster.clock.nowMs(), {
+        replicas: [...topic.matchAll(/Leader: (\d+).*Isr: ([\d,]+)/g)].map((each) =>
+          each.slice(1).join(' '),
+        ),
+        ends: (await cluster.tool('kafka-get-offsets.sh --topic orders'))
+          .match(/\d+$/gm)
+          .map(Number),
+        group: rowsOf(group)
+          .map((row) => [row[2], row[3], row[4], row.at(-1)].join(' '))
+          .sort(),
+        quorum: /LeaderId:\s+(\d+)\s+LeaderEpoch:\s+(\d+)/.exec(quorum).slice(1).map(Number),
+      });
+    }
+    for (const [atMs, output] of printed) {
+      const [topic, group, quorum] = statesAt(cluster.recording, atMs).map(({ report }) => report);
+      expect({
+        replicas: topic.partitions.map(({ leader, isr }) => `${leader} ${isr}`),
+        ends: topic.partitions.map(({ highWatermark }) => highWatermark),
+        group: group.partitions.map((each) =>
+          [each.partition, each.committed ?? '-', each.endOffset, each.member].join(' '),
+        ),
+        quorum: quorum.voters.flatMap(({ role, nodeId, epoch }) =>
+          role === 'leader' ? [nodeId, epoch] : [],
+        ),
+      }).toEqual(output);
+    }
+  },
+);
+
+test('no password is recorded: not in a login, a setting, a forwarded request or the metadata log', async () => {
+  const plain = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+  const properties = {
+    listeners: 'PLAINTEXT://:9092,CONTROLLER://:9093,LOGIN://:9094',
+    'listener.security.protocol.map':
+      'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,LOGIN:SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'listener.name.login.plain.sasl.jaas.config': `${plain} user_ann="hunter2";`,
+  };
+  const nodeProperties = Object.fromEntries(
+    [1, 2].map((id) => [
+      id,
+      { 'advertised.listeners': `PLAINTEXT://worker${id}:9092,LOGIN://worker${id}:9094` },
+    ]),
+  );
+  const cluster = await RecordedCluster.started({ nodes: 2, properties, nodeProperties });
+  const login = {
+    'security.protocol': 'SASL_PLAINTEXT',
+    'sasl.mechanism': 'PLAIN',
+    'sasl.jaas.config': `${plain} username="ann" password="hunter2";`,
+  };
+  await send(
+    cluster,
+    producerOf(cluster, { 'bootstrap.servers': 'worker1:9094', ...login }),
+    'orders',
+  );
+  for (const id of [1, 2])
+    await cluster.tool(
+      `kafka-configs.sh --alter --broker ${id} --add-config listener.name.login.ssl.key.password=hunter2`,
+    );
+  await cluster.tool(
+    'kafka-configs.sh --alter --user bob --add-config SCRAM-SHA-256=[password=hunter2]',
+  );
+  await cluster.scheduler.advance(1_000);
+
+  const onTheWire = cluster.frames
+    .list({ api: '', process: '', text: 'hunter2' })
+    .rows.map(({ api }) => api);
+  expect(onTheWire).toEqual(
+    expect.arrayContaining(['SaslAuthenticate', 'IncrementalAlterConfigs', 'Envelope', 'Fetch']),
+  );
+  const arrows = cluster.recording.arrowsOf(everything);
+  const asText = (_, value) =>
+    value instanceof Uint8Array ? Buffer.from(value.buffer).toString('latin1') : value;
+  expect(JSON.stringify(arrows, asText)).not.toContain('hunter2');
+  const ofScram = arrows.filter(({ api, label }) => /scram/i.test(api + label));
+  expect(new Set(ofScram.map(({ api }) => api))).toContain('Fetch');
+  expect(JSON.stringify(ofScram.map(({ exchange }) => detailOf(exchange)))).not.toMatch(
+    /saltedPassword|storedKey/,
+  );
+});
+
+test('a flood of large writes stays within the limit, marks its gaps and leaves the election alone', async () => {
+  const cluster = await startThreeNodes();
+  await cluster.tool('kafka-topics.sh --create --topic load');
+  await cluster.scheduler.advance(1_000);
+  const election = said({ steps: stepsOf(cluster.recording, 'quorum') });
+  const producer = producerOf(cluster, { 'enable.idempotence': 'false' });
+  for (let sent = 0; sent < 600; sent++)
+    await cluster.run(
+      producer.sendAndWait({ topic: 'load', key: null, value: new Uint8Array(20_000) }),
+    );
+  await cluster.scheduler.advance(1_000);
+  const steps = stepsOf(cluster.recording, 'writes');
+  expect(steps.flatMap(({ gap }) => gap?.reason ?? []).sort()).toEqual(['dropped', 'flood']);
+  expect(steps.findLast(({ arrow }) => arrow?.side === 'request').arrow).toMatchObject({
+    values: { partitions: 'load-0' },
+    isMasked: false,
+  });
+  expect(cluster.recording.bytes).toBeLessThan(1.5 * trackBytesMax);
+  expect(election).toContain('announce');
+  expect(said({ steps: stepsOf(cluster.recording, 'quorum') })).toEqual(election);
+  expect(
+    statesAt(cluster.recording, cluster.clock.nowMs())[0].report.partitions[0].highWatermark,
+  ).toBe(600);
+});

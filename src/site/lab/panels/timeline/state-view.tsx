@@ -1,0 +1,75 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { TimelineSubject } from '../../../../course/panes.ts';
+import type { Fact } from '../../../../runtime/timeline/arrow.ts';
+import type { PastState } from '../../../../runtime/timeline/past-state.ts';
+import type { Step } from '../../../../runtime/timeline/steps.ts';
+import { fill } from '../../../../ui/translate.ts';
+import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';
+import type { TimelineTexts } from '../../../i18n/timeline-texts.ts';
+import { DrawingView } from '../drawings/drawing-view.tsx';
+import { drawPast } from './draw-past.ts';
+import { arrowsOf } from './shown-steps.ts';
+
+interface Props {
+  readonly states: readonly PastState[];
+  readonly steps: readonly Step[];
+  readonly at: number;
+  readonly subject: TimelineSubject;
+  readonly text: TimelineTexts;
+  readonly drawingText: DrawingTexts;
+}
+
+const kinds: Readonly<Partial<Record<TimelineSubject, PastState['kind']>>> = {
+  writes: 'replicas',
+  reads: 'group',
+  groups: 'group',
+  quorum: 'quorum',
+  transactions: 'transaction',
+};
+
+/** Draws the state that the nearest arrow is about, unless the reader has picked another. */
+export function StateView({ states, steps, at, subject, text, drawingText }: Props): VNode {
+  const [picked, setPicked] = useState<string>();
+  const titleOf = ({ kind, name }: PastState) => fill(drawingText[kind], { name });
+  const fitting = states.filter(({ kind }) => kind === (kinds[subject] ?? kind));
+  const nearest = arrowsOf([...steps.slice(at), ...steps.slice(0, at).reverse()]);
+  const fact = nearest
+    .flatMap(({ facts = [] }) => facts.toReversed())
+    .find((each) => fitting.some((state) => isAbout(each, state)));
+  const shown =
+    states.find((state) => titleOf(state) === picked) ??
+    fitting.find((state) => fact === undefined || isAbout(fact, state));
+  if (shown === undefined) return <p class="replay-note">{text.noState}</p>;
+  const partition = fact?.kind === 'partition' ? fact.partition : undefined;
+  const title = titleOf(shown);
+  return (
+    <>
+      {1 < states.length && (
+        <select
+          aria-label={text.state}
+          value={title}
+          onChange={({ currentTarget }) => setPicked(currentTarget.value)}
+        >
+          {states.map(titleOf).map((each) => (
+            <option key={each} value={each}>
+              {each}
+            </option>
+          ))}
+        </select>
+      )}
+      <DrawingView
+        title={title}
+        drawing={drawPast(shown, partition, drawingText)}
+        status={shown.isStale ? drawingText.unreachable : ''}
+      />
+    </>
+  );
+}
+
+function isAbout(fact: Fact, { kind, name }: PastState): boolean {
+  if (fact.kind === 'partition') return kind === 'replicas' && name === fact.topic;
+  if (fact.kind === 'group') return kind === 'group' && name === fact.group;
+  if (fact.kind === 'voter') return kind === 'quorum';
+  return kind === 'transaction' && name === fact.transactionalId;
+}

@@ -1,0 +1,40 @@
+import type { VNode } from 'preact';
+import type { TimelineTexts } from '../../../i18n/timeline-texts.ts';
+import { IconButton } from '../../controls.tsx';
+
+interface Props {
+  readonly at: number;
+  readonly last: number;
+  readonly time: string;
+  readonly text: TimelineTexts;
+  onChoose(at: number): void;
+}
+
+export function StepSlider({ at, last, time, text, onChoose }: Props): VNode {
+  return (
+    <div class="replay-slider">
+      <IconButton
+        icon="left"
+        label={text.back}
+        isEnabled={0 < at}
+        onClick={() => onChoose(at - 1)}
+      />
+      <IconButton
+        icon="right"
+        label={text.next}
+        isEnabled={at < last}
+        onClick={() => onChoose(at + 1)}
+      />
+      <input
+        type="range"
+        aria-label={text.moment}
+        aria-valuetext={time}
+        min={0}
+        max={last}
+        value={at}
+        onInput={({ currentTarget }) => onChoose(currentTarget.valueAsNumber)}
+      />
+      <span class="replay-time">{time}</span>
+    </div>
+  );
+}

@@ -1,0 +1,154 @@
+import type { ReadonlySignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { type TimelineSubject, timelineSubjects } from '../../../../course/panes.ts';
+import type { ExchangeDetail } from '../../../../runtime/inspector/inspector-calls.ts';
+import type { Arrow } from '../../../../runtime/timeline/arrow.ts';
+import { statesAt } from '../../../../runtime/timeline/past-state.ts';
+import { type Step, stepsOf } from '../../../../runtime/timeline/steps.ts';
+import { textsIn } from '../../../i18n/course-texts.ts';
+import { type DrawingTexts, drawingTexts } from '../../../i18n/drawing-texts.ts';
+import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import { type TimelineTexts, timelineTexts } from '../../../i18n/timeline-texts.ts';
+import '../../../styles/panels.css';
+import { Button, useRepeat } from '../../controls.tsx';
+import type { Pane } from '../../panes/pane.ts';
+import { viewPane } from '../../panes/view-pane.tsx';
+import { clockText } from '../duration.ts';
+import { FrameView } from '../frames/frame-view.tsx';
+import type { PanelContext } from '../panel-context.ts';
+import { Recorder } from './recorder.ts';
+import { SequenceDiagram } from './sequence-diagram.tsx';
+import { StateView } from './state-view.tsx';
+import { StepSlider } from './step-slider.tsx';
+import { sentenceOf } from './step-text.ts';
+import './timeline.css';
+
+interface Props {
+  readonly recorder: Recorder;
+  readonly firstSubject: TimelineSubject;
+  readonly text: TimelineTexts;
+  readonly drawingText: DrawingTexts;
+  readonly panelText: PanelTexts;
+}
+
+const refreshMs = 500;
+
+/** Replays the lab's traffic as a sequence diagram. It also records while another tab covers it. */
+export async function openPanel(context: PanelContext): Promise<Pane> {
+  const { sandbox, strings, lang, timelineSubject: firstSubject, text: panelText } = context;
+  const recorder = new Recorder(await sandbox.control());
+  const [text, drawingText] = [textsIn(timelineTexts, lang), textsIn(drawingTexts, lang)];
+  const props: Props = { recorder, firstSubject, text, drawingText, panelText };
+  const actions = () => <Actions {...props} />;
+  const dispose = () => recorder.dispose();
+  return viewPane({ id: 'timeline', title: strings.panelTimeline, actions, dispose }, (isSeen) => (
+    <Timeline {...props} isSeen={isSeen} />
+  ));
+}
+
+function Actions({ recorder, panelText }: Props): VNode {
+  return (
+    <>
+      <Button onClick={() => recorder.togglePause()}>
+        {recorder.pausedAtMs.value === undefined ? panelText.pause : panelText.goOn}
+      </Button>
+      <Button onClick={() => recorder.clear()}>{panelText.clear}</Button>
+    </>
+  );
+}
+
+function Timeline(props: Props & { readonly isSeen: ReadonlySignal<boolean> }): VNode {
+  const { recorder, text, isSeen } = props;
+  const { recording } = recorder;
+  const [subject, setSubject] = useState(props.firstSubject);
+  const [chosen, setChosen] = useState<Step>();
+  const [wantsFrame, setWantsFrame] = useState(false);
+  const [nowMs, setNowMs] = useState(Date.now());
+  useRepeat(isSeen.value, refreshMs, async () => setNowMs(Date.now()));
+  useEffect(() => setChosen(undefined), [recording]);
+  const steps = useMemo(() => stepsOf(recording, subject), [recording, subject, nowMs]);
+  const at = indexOf(chosen, steps);
+  const step = steps[at];
+  const onChoose = (to: number) => setChosen(steps[Math.max(0, to)]);
+  const arrow = step?.kind === 'arrow' && step.arrow.side !== 'exit' ? step.arrow : undefined;
+  const shared = { ...props, steps, at, onChoose };
+  const hint = steps.length === 0 ? text[`${subject}Empty`] : text.chooseArrow;
+  const status = recorder.pausedAtMs.value === undefined ? hint : text.notRecording;
+  return (
+    <div class="replay">
+      <div class="replay-bar">
+        <select
+          aria-label={text.subject}
+          value={subject}
+          onChange={({ currentTarget }) => setSubject(currentTarget.value as TimelineSubject)}
+        >
+          {timelineSubjects.map((each) => (
+            <option key={each} value={each}>
+              {text[each]}
+            </option>
+          ))}
+        </select>
+        <StepSlider
+          {...shared}
+          last={steps.length}
+          time={step === undefined ? text.now : clockText(step.atMs, 3)}
+        />
+        <Button aria-pressed={step === undefined} onClick={() => onChoose(steps.length)}>
+          {text.live}
+        </Button>
+      </div>
+      <div class="replay-says">
+        <p role="status">{step === undefined ? status : sentenceOf(step, text)}</p>
+        {arrow && (
+          <Button onClick={() => setWantsFrame(!wantsFrame)}>
+            {wantsFrame ? text.closeFrame : text.openFrame}
+          </Button>
+        )}
+      </div>
+      {wantsFrame && arrow ? (
+        <ArrowFrame {...props} arrow={arrow} />
+      ) : (
+        <>
+          <SequenceDiagram key={subject} {...shared} />
+          <div class="replay-state">
+            <StateView
+              key={subject}
+              {...shared}
+              subject={subject}
+              states={statesAt(recording, step?.atMs ?? nowMs)}
+            />
+          </div>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** A step that was dropped, or that belongs to another subject, gives way to the next one in time. */
+function indexOf(chosen: Step | undefined, steps: readonly Step[]): number {
+  if (chosen === undefined) return steps.length;
+  const same = steps.findIndex(({ key }) => key === chosen.key);
+  return same === -1 ? steps.filter(({ atMs }) => atMs < chosen.atMs).length : same;
+}
+
+/** Shows the arrow's frame as the Frames pane does. */
+function ArrowFrame({
+  arrow,
+  recorder,
+  text,
+  panelText,
+}: Props & { readonly arrow: Arrow }): VNode {
+  const [detail, setDetail] = useState<ExchangeDetail>();
+  useEffect(() => {
+    if (arrow.exchange !== undefined)
+      void recorder.inspection.decode(arrow.exchange).then(setDetail);
+  }, [arrow]);
+  const side = detail?.parts.at(-1)?.side;
+  const words = arrow.isMasked ? { ...panelText, frameCut: text.masked } : panelText;
+  return (
+    <div class="replay-frame">
+      {detail && <FrameView key={side} detail={detail} firstSide={side} text={words} />}
+    </div>
+  );
+}
