@@ -18,6 +18,8 @@ export const trackBytesMax = 3 * 1_048_576;
 const arrowBytes = 1_500;
 const sampleBytes = 100;
 const routineTimesMax = 200_000;
+/** The quorum's leader describes the voters without the frames that are still on their way to it. */
+const inFlightMs = 250;
 const gapsMax = 1_000;
 /** Losses that follow each other this closely are one gap. */
 const sameGapMs = 1_000;

@@ -112,6 +112,7 @@ export const sentences = {
     '{from} is still loading the coordinator’s state, so {to} must retry.',
   NOT_LEADER_OR_FOLLOWER:
     '{from} does not lead the partition, so {to} must find the leader and retry.',
+  BROKER_NOT_AVAILABLE: '{from} is shutting down, and no longer handles this request.',
   FENCED_LEADER_EPOCH: '{to} used an old leader epoch, so it has missed an election.',
   NOT_ENOUGH_REPLICAS:
     '{from} rejects the write, because the ISR is smaller than min.insync.replicas.',

@@ -132,6 +132,7 @@ const zh: TimelineTexts = {
   NOT_COORDINATOR: '{from} 不是协调者，{to} 需要重新查找。',
   COORDINATOR_LOAD_IN_PROGRESS: '{from} 还在加载协调者的状态，{to} 需要重试。',
   NOT_LEADER_OR_FOLLOWER: '{from} 不是这个分区的 leader，{to} 需要找到 leader 再重试。',
+  BROKER_NOT_AVAILABLE: '{from} 正在关闭，不再处理这个请求。',
   FENCED_LEADER_EPOCH: '{to} 用的是旧的 leader epoch，说明它错过了一次选举。',
   NOT_ENOUGH_REPLICAS: 'ISR 的副本数小于 min.insync.replicas，{from} 拒绝写入。',
   REQUEST_TIMED_OUT: '{from} 等待超时，{to} 无法知道这个请求最终会不会生效。',

@@ -128,6 +128,7 @@ function claimsOf(
     [lead, lines(3)],
     [inUse, lines(2)],
     [isClusterInUse ? cluster : [], clusterHeight],
+    [use.recent[0] === 'timeline' ? views : [], pageHeight],
     [views, drawingHeight / 2],
     [lead, lines(6)],
     [views.filter(isDrawing), drawingHeight],
