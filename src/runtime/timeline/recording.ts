@@ -90,7 +90,12 @@ export class Recording {
   }
 
   addClusterReport({ atMs, quorum }: ClusterReport): void {
-    this.addSample({ kind: 'quorum', fromMs: atMs, toMs: atMs, state: quorum && quorumOf(quorum) });
+    this.addSample({
+      kind: 'quorum',
+      fromMs: atMs - inFlightMs,
+      toMs: atMs,
+      state: quorum && quorumOf(quorum),
+    });
   }
 
   /** In the order in which they were sent. */
