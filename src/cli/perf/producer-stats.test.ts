@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ProducerStats } from './producer-stats.ts';
 import { RandomPayload } from './random-payload.ts';
 import { ThroughputThrottle } from './throughput-throttle.ts';
@@ -16,15 +16,21 @@ test('a window line comes with the first acknowledgement after five seconds, and
   ]);
 });
 
-test('payloads are letters from A to Z, new ones each time', () => {
-  const random = new RandomPayload(1001, 42);
-  const first = random.next().slice();
-  const second = random.next().slice();
-  expect(first).toHaveLength(1001);
-  expect([...first, ...second].every((byte) => 65 <= byte && byte <= 90)).toBe(true);
-  expect(new Set(first).size).toBe(26);
-  expect(second).not.toEqual(first);
-});
+test.each(['with', 'without'])(
+  'payloads are letters from A to Z, new ones each time, %s WebAssembly',
+  (how) => {
+    if (how === 'without') vi.stubGlobal('WebAssembly', undefined);
+    const random = new RandomPayload(1001, 42);
+    vi.unstubAllGlobals();
+    expect(random.bytes.buffer.byteLength).toBe(how === 'with' ? 65_536 : 1_024);
+    const first = random.next().slice();
+    const second = random.next().slice();
+    expect(first).toHaveLength(1001);
+    expect([...first, ...second].every((byte) => 65 <= byte && byte <= 90)).toBe(true);
+    expect(new Set(first).size).toBe(26);
+    expect(second).not.toEqual(first);
+  },
+);
 
 test('a throttle saves up pauses until a timer is worth it', () => {
   const throttle = new ThroughputThrottle(1000, 0);

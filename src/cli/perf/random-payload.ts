@@ -1,46 +1,68 @@
-/**
- * Two letters for each of the 2^16 random values. Like Kafka's payloads, they consist of the bytes
- * 65 to 90.
- */
-const pairs = letterPairs();
+import { type Code, compileSimd, type SimdModule, simd } from '../../base/simd.ts';
 
-/**
- * Fills payloads with random letters. As in Kafka, each record gets new ones.
- * The generator's state is in a typed array: V8 boxes 32-bit integers that outlive a function,
- * which made this five times slower.
- */
+/** The memory starts with the states of four generators. */
+const stateBytes = 16;
+
+/** Fills payloads with the letters A to Z. As in Kafka, each record gets new ones. */
 export class RandomPayload {
   /** The payload. `next` overwrites it. */
   readonly bytes: Uint8Array;
-  readonly #words: Int32Array;
-  readonly #state: Int32Array;
+  readonly #fill: SimdModule['run'];
 
   /** `seed` is any 32-bit number. */
   constructor(sizeBytes: number, seed: number) {
-    this.#words = new Int32Array(Math.ceil(sizeBytes / 4));
-    this.bytes = new Uint8Array(this.#words.buffer, 0, sizeBytes);
-    this.#state = Int32Array.of(seed === 0 ? 1 : seed);
+    const memoryBytes = stateBytes * (2 + Math.floor(sizeBytes / stateBytes));
+    const { memory, run } = compileSimd(lettersCode(), memoryBytes) ?? withoutSimd(memoryBytes);
+    const states = [1, 2, 3, 4].map((lane) => Math.imul(seed + lane, 0x9e3779b1) || 1);
+    new Int32Array(memory.buffer).set(states);
+    this.bytes = memory.subarray(stateBytes, stateBytes + sizeBytes);
+    this.#fill = run;
   }
 
   next(): Uint8Array {
-    const words = this.#words;
-    let state = this.#state[0] ?? 1;
-    for (let i = 0; i < words.length; i++) {
-      // xorshift32 (Marsaglia): full period over all numbers but 0.
-      state ^= state << 13;
-      state ^= state >>> 17;
-      state ^= state << 5;
-      words[i] = (pairs[state & 0xffff] ?? 0) | ((pairs[state >>> 16] ?? 0) << 16);
-    }
-    this.#state[0] = state;
+    this.#fill(stateBytes, stateBytes + this.bytes.length);
     return this.bytes;
   }
 }
 
-function letterPairs(): Uint16Array {
-  return Uint16Array.from({ length: 65_536 }, (_, i) => {
-    const first = 65 + (i % 26);
-    const second = 65 + (Math.floor(i / 26) % 26);
-    return (second << 8) | first;
-  });
+/** Runs xorshift32 (Marsaglia) in four lanes, and turns each 16 bits into a letter. */
+function lettersCode(): Code {
+  const { get, set, load, store, constant, lanes16, xor, add16, multiply16, eachWord } = simd;
+  const { shiftLeft16, shiftRight16, shiftLeft32, shiftRight32 } = simd;
+  const [at, state] = [0, 2];
+  const mix = (shift: Code, bits: number) => [
+    get(state),
+    get(state),
+    constant(bits),
+    shift,
+    xor,
+    set(state),
+  ];
+  const below26 = [
+    [mix(shiftLeft32, 13), mix(shiftRight32, 17), mix(shiftLeft32, 5)],
+    [get(state), constant(5), shiftRight16, lanes16(26), multiply16, constant(11), shiftRight16],
+  ];
+  const letters = [below26, below26, constant(8), shiftLeft16, add16, lanes16(0x4141), add16];
+  return [
+    [constant(0), load(0), set(state)],
+    eachWord([get(at), letters, store(0)]),
+    [constant(0), get(state), store(0)],
+  ];
+}
+
+function withoutSimd(memoryBytes: number): SimdModule {
+  const memory = new Uint8Array(memoryBytes);
+  const states = new Int32Array(memory.buffer);
+  const run = (start: number, end: number) => {
+    let state = states[0] ?? 1;
+    for (let at = start; at < end; at += 2) {
+      state ^= state << 13;
+      state ^= state >>> 17;
+      state ^= state << 5;
+      memory[at] = 65 + (((state & 0xffff) * 26) >> 16);
+      memory[at + 1] = 65 + (((state >>> 16) * 26) >> 16);
+    }
+    states[0] = state;
+  };
+  return { memory, run };
 }
