@@ -102,6 +102,7 @@ function spendingFiles(files: FileSystem, reserve: DiskReserve): FileSystem {
       return file.sizeBytes;
     },
     read: (position, length) => file.read(position, length),
+    readAhead: (position, length) => file.readAhead?.(position, length),
     write: (position, chunks) => reserve.spend(() => file.write(position, chunks)),
     truncate: (sizeBytes) => file.truncate(sizeBytes),
     flush: () => file.flush(),

@@ -8,8 +8,8 @@ export interface Block {
 
 type Chunks = readonly Uint8Array<ArrayBuffer>[];
 
-/** The blocks that were read last stay in memory, because a consumer takes each in several fetches. */
-const cachedBytesMax = 25_165_824;
+/** The blocks that were read last stay in memory, because a consumer takes each in several fetches. Two each for six partitions, and two spare. */
+const cachedBytesMax = 58_720_256;
 /** Stored first and removed when the browser refuses a block. That leaves room to save the learner's work. */
 const ballast: Block = { id: 0, sizeBytes: 16_777_216 };
 

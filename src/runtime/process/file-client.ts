@@ -11,6 +11,7 @@ import { checkRoom } from '../disk/disk-state.ts';
 import type { RpcClient } from '../rpc.ts';
 import type { KernelEvent, SystemCalls } from '../system-calls.ts';
 import type { Outbox, Outgoing } from './outbox.ts';
+import { ReadAhead } from './read-ahead.ts';
 import type { WriteBacklog } from './write-backlog.ts';
 import type { WriteRing } from './write-ring.ts';
 
@@ -35,6 +36,7 @@ export class FileClient implements FileSystem {
       backlog: options.backlog,
       outbox: options.outbox,
       spare: new SpareBuffers(),
+      ahead: new ReadAhead(),
       ring: options.ring,
       openFiles: new Map(),
     };
@@ -114,6 +116,7 @@ interface SharedByFiles {
   readonly backlog: WriteBacklog;
   readonly outbox: Outbox;
   readonly spare: SpareBuffers;
+  readonly ahead: ReadAhead;
   readonly ring: WriteRing | undefined;
   /** By handle. */
   readonly openFiles: Map<number, KernelFile>;
@@ -191,7 +194,16 @@ class KernelFile implements RandomAccessFile, Outgoing {
   }
 
   read(position: number, length: number): Promise<Uint8Array> {
-    return this.#kernel.call('readFile', { handle: this.#handle, position, length });
+    const handle = this.#handle;
+    return (
+      this.#shared.ahead.take(handle, position, length) ??
+      this.#kernel.call('readFile', { handle, position, length })
+    );
+  }
+
+  readAhead(position: number, length: number): void {
+    if (this.#sizeBytes < position + length) return;
+    this.#shared.ahead.start(this.#handle, position, length, () => this.read(position, length));
   }
 
   write(position: number, chunks: readonly Uint8Array[]): void {
@@ -199,7 +211,8 @@ class KernelFile implements RandomAccessFile, Outgoing {
     this.#throwFailure();
     let length = 0;
     for (const chunk of chunks) length += chunk.length;
-    const { ring, outbox, backlog } = this.#shared;
+    const { ring, outbox, backlog, ahead } = this.#shared;
+    if (position < this.#sizeBytes) ahead.forget(this.#handle);
     if (this.#sizeBytes < position + length) {
       checkRoom(backlog.disk, this.path, position + length);
       this.#sizeBytes = position + length;
@@ -258,6 +271,7 @@ class KernelFile implements RandomAccessFile, Outgoing {
   truncate(sizeBytes: number): void {
     this.#throwFailure();
     this.#sizeBytes = sizeBytes;
+    this.#shared.ahead.forget(this.#handle);
     this.watchOver(this.#kernel.call('truncateFile', { handle: this.#handle, sizeBytes }));
   }
 
@@ -272,6 +286,7 @@ class KernelFile implements RandomAccessFile, Outgoing {
 
   close(): Promise<void> {
     this.#shared.openFiles.delete(this.#handle);
+    this.#shared.ahead.forget(this.#handle);
     return this.#kernel.call('closeFile', { handle: this.#handle });
   }
 

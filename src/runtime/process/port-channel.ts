@@ -10,7 +10,8 @@ import {
 /** Packets as messages: works on every page. */
 export class PortChannel implements PacketChannel {
   readonly windowBytes = 1_048_576;
-  readonly packetBytesMax = 262_144;
+  /** A usual Fetch response fits, so its receiver need not join it from parts. */
+  readonly packetBytesMax = 1_114_112;
   readonly chunkBytesMax = Number.POSITIVE_INFINITY;
   readonly #port: Port;
   readonly #scheduler: Scheduler;

@@ -84,7 +84,21 @@ async function take(
     nextOffset = lastOffsetAt(view, end) + 1;
     end += sizeBytes;
   }
-  return { bytes: window.subarray(0, end), nextOffset, nextPosition: position + end };
+  const read = { bytes: window.subarray(0, end), nextOffset, nextPosition: position + end };
+  if (isFarBehind(read, options)) log.readAhead?.(read.nextPosition, options.maxBytes);
+  return read;
+}
+
+/** Whether another read of the same size can follow at once. */
+function isFarBehind(
+  read: SegmentRead,
+  { maxBytes, sizeBytes, upToOffset }: SegmentReadOptions,
+): boolean {
+  return (
+    0 < read.bytes.length &&
+    read.nextOffset < upToOffset &&
+    read.nextPosition + maxBytes <= sizeBytes
+  );
 }
 
 async function takeOne(
