@@ -25,6 +25,7 @@ interface Canvas {
 const lesson = '/en/02-monitoring/01-efak/';
 const steps = ['unpack', 'configure', 'environment', 'start'];
 const runs = 5;
+const sampleMs = 1_000;
 const deadlineMs = 60_000;
 const bootstrap = '--bootstrap-server worker1:9092';
 
@@ -39,7 +40,8 @@ export function measureMonitorTab(
     for (const step of steps) await page.evaluate(`lab.solve("${step}")`);
     const efak = await openOverview(page);
     const chartMs: number[] = [];
-    for (let run = 0; run < runs; run++) chartMs.push(await untilChartMoves(page, efak, records));
+    for (let run = 0; run < runs; run++)
+      chartMs.push(await untilChartMoves(page, efak, records, run));
     return { records, chartMs };
   });
 }
@@ -56,10 +58,17 @@ async function openOverview(page: Page): Promise<Frame> {
   return frame;
 }
 
-async function untilChartMoves(page: Page, efak: Frame, records: number): Promise<number> {
+async function untilChartMoves(
+  page: Page,
+  efak: Frame,
+  records: number,
+  run: number,
+): Promise<number> {
   const topic = `test-${Date.now()}`;
   await exec(page, `kafka-topics.sh ${bootstrap} --create --topic ${topic}`);
   await efak.getByText('now 0', { exact: true }).first().waitFor({ timeout: deadlineMs });
+  // A rate needs two samples of the topic. The runs also start at evenly spread points between two samples.
+  await page.waitForTimeout(sampleMs * (2 + run / runs));
   const moved = efak.evaluate(firstMove, deadlineMs);
   await exec(
     page,

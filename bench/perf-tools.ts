@@ -22,6 +22,8 @@ export interface ProducerFigures {
 /** The figures in the summary line of kafka-consumer-perf-test. */
 export interface ConsumerFigures {
   readonly megabytesPerSecond: number;
+  /** Without the time to join the group. */
+  readonly fetchMegabytesPerSecond: number;
   readonly recordsPerSecond: number;
   readonly records: number;
 }
@@ -111,9 +113,20 @@ export function parseProducerLine(output: string): ProducerFigures {
 export function parseConsumerLine(output: string): ConsumerFigures {
   const line = output.trim().split('\n').at(-1) ?? '';
   const cells = line.split(', ').map(Number);
-  const [, , , megabytesPerSecond = 0, records = 0, , , , , recordsPerSecond = 0] = cells;
+  const [
+    ,
+    ,
+    ,
+    megabytesPerSecond = 0,
+    records = 0,
+    ,
+    ,
+    ,
+    fetchMegabytesPerSecond = 0,
+    recordsPerSecond = 0,
+  ] = cells;
   if (!(0 < records)) throw new BenchError(`no summary line in:\n${output}`);
-  return { megabytesPerSecond, records, recordsPerSecond };
+  return { megabytesPerSecond, fetchMegabytesPerSecond, records, recordsPerSecond };
 }
 
 /** Runs a command and returns its output. This process stays free to handle signals. */

@@ -104,7 +104,7 @@ async function measurePlace(
       written.tab.push(await produceInTerminal(page, records, acks));
     }
     const read = {
-      node: (await consume(ourTool(), { ...run, records: runs * records })).megabytesPerSecond,
+      node: (await consume(ourTool(), { ...run, records: runs * records })).fetchMegabytesPerSecond,
       tab: await readBack(page, runs * records),
     };
     return { place, written, read, idle, grownBytes: Math.max(...sizes) - sizes[0]! };
@@ -152,5 +152,5 @@ async function readBack(page: Page, records: number): Promise<number> {
   const read = parseConsumerLine(output);
   if (read.records !== records)
     throw new BenchError(`Not all ${records} records came back: ${output}`);
-  return read.megabytesPerSecond;
+  return read.fetchMegabytesPerSecond;
 }

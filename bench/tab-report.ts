@@ -28,7 +28,7 @@ export function tabDiskSection(places: readonly RepeatedRuns[]): string[] {
   return [
     '## Five performance tests in one lab',
     '',
-    'The producer test runs five times on one topic, alternating between Node and a tab with the Performance pane open. Then the consumer test reads all records. One broker gets 1,000,000 records per run with acks=1. Three nodes get 200,000, with three replicas. Chromium has an ordinary profile. Its growth is the peak of the proportional set size of all its processes, sampled every second, minus the size before the lab starts.',
+    'The producer test runs five times on one topic, alternating between Node and a tab with the Performance pane open. Then the consumer test reads all records; its rate is `fetch.MB.sec`, because only the lab delays a new group by 3 s. One broker gets 1,000,000 records per run with acks=1. Three nodes get 200,000, with three replicas. Chromium has an ordinary profile. Its growth is the peak of the proportional set size of all its processes, sampled every second, minus the size before the lab starts.',
     '',
     ...table(
       [

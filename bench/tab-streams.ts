@@ -100,7 +100,9 @@ async function measureStop(page: Page, name: string, trouble: string): Promise<r
     await page.waitForTimeout(500);
     const startMs = performance.now();
     await page.keyboard.press('Enter');
-    await until("document.querySelector('.program-status').textContent.includes('did not react')");
+    await until(
+      "document.querySelector('.program-status').textContent.includes('did not respond')",
+    );
     stopMs.push(performance.now() - startMs);
     await until("lab.screen('worker1-2').trimEnd().endsWith('$')");
   }
@@ -113,12 +115,18 @@ async function measureThroughput(page: Page, words: number): Promise<number> {
   await exec(page, `echo '${line}' > /tmp/lines.txt`);
   await exec(page, producer('/tmp/lines.txt', words / wordsPerLine, -1));
   const offset = await outputOffset(page);
+  // One process polls. Starting a tool for each look would take more CPU than the program that is measured.
+  const waiter = `const admin = new (require('kafkajs').Kafka)({ brokers: ['worker1:9092'] }).admin();
+    admin.connect().then(() => setInterval(async () => {
+      const [{ high }] = await admin.fetchTopicOffsets('outputTopic');
+      if (${offset + words} <= high) process.exit();
+    }, 100));`;
+  await page.evaluate(
+    `lab.files.write('worker1', '/home/learner/wait.cjs', ${JSON.stringify(waiter)})`,
+  );
   const startMs = performance.now();
   await programButton(page, 'Run').click();
-  await exec(
-    page,
-    `until [ $(kafka-get-offsets.sh ${bootstrap} --topic outputTopic | cut -d: -f3) -ge ${offset + words} ]; do sleep 0.2; done`,
-  );
+  await exec(page, 'node ~/wait.cjs');
   return (1000 * words) / (performance.now() - startMs);
 }
 
