@@ -11,6 +11,8 @@ export interface ChartedRun
   readonly latencyMs?: Partial<ProducerRun['latencyMs']>;
   /** Absent for a run that has finished in this lab. */
   readonly state?: 'running' | 'stopped' | 'pasted';
+  /** Set for a pasted run without its last line. Its totals come from its intervals. */
+  readonly isPartial?: boolean;
   readonly points?: readonly RunPoint[];
   readonly diagnosis?: Diagnosis | undefined;
   readonly process?: PerfProcess;
@@ -59,3 +61,6 @@ function mean(values: readonly number[]): number {
 function round(value: number): number {
   return Math.round(10 * value) / 10;
 }
+
+/** Starts the name of the topic that *Find the limit* creates and deletes. */
+export const scratchPrefix = 'find-the-limit-';

@@ -104,7 +104,7 @@ function readCommand(first: string, following: readonly string[]): string {
 }
 
 function runOf(command: string, total: ResultLine, intervals: readonly ResultLine[]): ChartedRun {
-  const { isTotal: _, atMs: __, ...figures } = total;
+  const { isTotal, atMs: _, ...figures } = total;
   const lines = intervals.length === 0 ? [total] : intervals;
   let seconds = 0;
   const points = lines.map(({ recordsPerSecond, latencyMs }, index): RunPoint => {
@@ -113,7 +113,15 @@ function runOf(command: string, total: ResultLine, intervals: readonly ResultLin
     return [seconds, recordsPerSecond, latencyMs.average ?? 0, latencyMs.max ?? 0];
   });
   const own = command.startsWith(`kafka-${total.kind}`) ? command : '';
-  return { ...figures, command: own, state: 'pasted', points: condense(points) };
+  // With `--show-detailed-stats`, a consumer prints no last line.
+  const isPartial = !isTotal && total.kind === 'producer';
+  return {
+    ...figures,
+    ...(isPartial && { isPartial }),
+    command: own,
+    state: 'pasted',
+    points: condense(points),
+  };
 }
 
 /** Returns the length of an interval. */

@@ -1,3 +1,4 @@
+import { scratchPrefix } from '../../../course/perf/charted-run.ts';
 import type { KeepingState, Sandbox } from '../../../runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
@@ -164,7 +165,9 @@ export class LabKeeping implements HeldLab {
   #say(state: KeepingState, sandbox: Sandbox): void {
     const { notes, text } = this.#lab;
     if (state.kind === 'too-large') {
-      const partitions = state.partitions.join(', ');
+      const partitions = state.partitions
+        .filter((name) => !name.startsWith(scratchPrefix))
+        .join(', ');
       this.#withdrawSizeNote();
       if (partitions === '') return;
       this.#withdrawSizeNote = notes.show({ text: fill(text.tooLarge, { partitions }) });

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { scratchPrefix } from '../../../../course/perf/charted-run.ts';
 import { findLimit } from '../../../../course/perf/find-limit.ts';
 import type { PerfProcess } from '../../../../course/perf/perf-sample.ts';
 import type { Sandbox } from '../../../../runtime/provider.ts';
@@ -49,7 +50,7 @@ export class LimitFinder {
     const curve = await findLimit({
       run,
       bytesMax: (sizeBytes - usedBytes) / 3,
-      scratchTopic: `find-the-limit-${Date.now().toString(36)}`,
+      scratchTopic: scratchPrefix + Date.now().toString(36),
       exec: (command) => execIn(this.#sandbox, command, { machine, cwd }),
       onStep: (rate, soFar) => {
         if (this.#isStopping) return false;

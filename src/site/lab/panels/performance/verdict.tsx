@@ -9,7 +9,12 @@ import { formatNumber, formatShare, text } from './format.ts';
 export function RunVerdict({ run }: { readonly run: ChartedRun }): VNode {
   if (run.diagnosis === undefined) {
     const reason = run.process === undefined ? text.notMeasured : text.tooShort;
-    return <p>{run.state === 'running' ? text.measuring : reason}</p>;
+    return (
+      <p>
+        {run.isPartial && <b>{text.partial} </b>}
+        {run.state === 'running' ? text.measuring : reason}
+      </p>
+    );
   }
   const { limit, shares, bufferShare } = run.diagnosis;
   const say = (template: string, share = 0) =>
