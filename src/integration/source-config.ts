@@ -14,6 +14,18 @@ const labTypes = virtualModule('virtual:lab-types', () => {
   return `export const labTypes = JSON.parse(${JSON.stringify(types)});`;
 });
 
+/**
+ * Each command of a lab starts a worker, and each file that it loads costs several milliseconds. So
+ * the code that most commands share is in a few files. Each takes the imports that no earlier one has.
+ */
+const workerChunks = [
+  { name: 'process', test: /src.(base.[\w-]+|runtime.process.process-worker)\.ts$/ },
+  { name: 'codecs', test: /src.protocol.records.portable-codecs\.ts$/ },
+  { name: 'kafka-client', test: /src.client.admin.admin\.ts$/ },
+  { name: 'kafka-tool', test: /src.cli.*\W(admin|jopt)-tool\.ts$/ },
+  { name: 'shell', test: /src.runtime.shell-program\.ts$/ },
+];
+
 /** Returns what Vite needs to build the site from `src/`. Other courses get the result, and need none of it. */
 export function sourceConfig(): UserConfig {
   const { ofWorkers, ofSite } = listWorkers();
@@ -22,6 +34,7 @@ export function sourceConfig(): UserConfig {
     worker: {
       format: 'es',
       plugins: () => [nodeShimsForVite, labTypes, workerEntriesStayAlone, ofWorkers],
+      rolldownOptions: { output: { codeSplitting: { groups: workerChunks } } },
     },
     // A worker finds its files below any base path.
     experimental: {
