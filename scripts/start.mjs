@@ -1,5 +1,4 @@
-// `npm start`: installs if necessary, builds if something has changed, and serves the course. PORT
-// is 4321 and HOST is 127.0.0.1 by default.
+// `npm start`. The help is here, so that it needs no install and no build.
 import {
   buildSandboxesIfNeeded,
   buildSiteIfNeeded,
@@ -9,6 +8,24 @@ import {
   serverFlag,
 } from './lib.mjs';
 
+const help = `Usage: npm start -- [--classroom] [--tls]
+Installs and builds what is missing, then serves the course.
+
+  --classroom         also opens a class, and listens on all addresses
+  --tls               serves https with a certificate of its own
+
+Environment:
+  PORT                4321 by default; if it is taken, the next free one
+  HOST                127.0.0.1 by default, 0.0.0.0 with --classroom
+  TLS_CERT, TLS_KEY   the files of your own certificate
+  CLASSROOM_FOLDER    where a class is stored; .classroom by default
+
+See docs/HOSTING.md and docs/CLASSROOM.md.`;
+
+if (process.argv.includes('--help') || process.argv.includes('-h')) {
+  console.log(help);
+  process.exit(0);
+}
 installIfNeeded();
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();
