@@ -27,11 +27,13 @@ export function connectPlace({ lesson }: LessonContext): void {
 function keepThroughReload(isReload: boolean): void {
   const blocks = [...document.querySelectorAll('.step h2, .step > p')];
   const topOf = (block: Element) => block.getBoundingClientRect().top;
+  // Several frames of one tab may each show a lesson.
+  const key = `scroll-anchor ${location.pathname}`;
   addEventListener('pagehide', () => {
     const block = blocks.find((each) => 0 < scrollY && 0 <= topOf(each));
-    tabItems.write('scroll-anchor', block ? `${blocks.indexOf(block)} ${topOf(block)}` : '-1');
+    tabItems.write(key, block ? `${blocks.indexOf(block)} ${topOf(block)}` : '-1');
   });
-  const [index = -1, top = 0] = tabItems.read('scroll-anchor')?.split(' ').map(Number) ?? [];
+  const [index = -1, top = 0] = tabItems.read(key)?.split(' ').map(Number) ?? [];
   const block = blocks[index];
   if (!isReload || block === undefined) return;
   const restore = () => scrollBy({ top: topOf(block) - top, behavior: 'instant' });
