@@ -11,7 +11,7 @@ import {
   withoutPartitions,
 } from '../connection/topic-partition.ts';
 import type { ConsumerConfig } from './consumer-config.ts';
-import type { Membership, MembershipEvents } from './membership.ts';
+import { isFatalForMember, type Membership, type MembershipEvents } from './membership.ts';
 
 const leaveEpoch = -1;
 /** A static member keeps its partitions until it comes back. */
@@ -219,6 +219,7 @@ export class ConsumerMembership implements Membership {
   #onError(error: unknown): void {
     if (!(error instanceof ClientError)) throw error;
     if (!(error instanceof BrokerError)) return;
+    if (isFatalForMember(error)) this.#events.fail(error);
     const { code } = error;
     if (code !== 'FENCED_MEMBER_EPOCH' && code !== 'UNKNOWN_MEMBER_ID') return;
     this.#log('INFO', `The member has to join its group again: ${error.message}`);

@@ -168,6 +168,21 @@ test('a static member that did not poll for max.poll.interval.ms joins again wit
   await cluster.stop();
 });
 
+test('a static member fails once another one has taken its instance id', async () => {
+  const cluster = await clusterWithRecords(1, 0);
+  const settings = { 'group.id': 'g', 'group.instance.id': 'one' };
+  const [first, second] = [consumerOf(cluster, settings), consumerOf(cluster, settings)];
+  for (const member of [first, second]) {
+    member.subscribe([topic]);
+    await pollUntil(cluster, [member], () => member.assignment.length === 1);
+  }
+  await expect(cluster.run(first.poll(10_000))).rejects.toMatchObject({
+    code: 'FENCED_INSTANCE_ID',
+  });
+  await cluster.run(Promise.all([first.close(), second.close()]));
+  await cluster.stop();
+});
+
 test('seek, pause and resume decide what a poll gives', async () => {
   const cluster = await clusterWithRecords(1, 5);
   const consumer = consumerOf(cluster, {});

@@ -98,6 +98,10 @@ export class Consumer {
       topics: () => this.#subscribedTopics(),
       owned: () => this.assignment,
       notify: () => this.wakeUp(),
+      fail: (error) => {
+        this.#failure = error;
+        this.wakeUp();
+      },
     });
   }
 

@@ -21,7 +21,7 @@ import type { TopicPartition } from '../connection/topic-partition.ts';
 import type { Assignor, MemberSubscriptions } from './assignors.ts';
 import type { ConsumerConfig } from './consumer-config.ts';
 import { withoutMoving } from './cooperative-sticky.ts';
-import type { Membership, MembershipEvents } from './membership.ts';
+import { isFatalForMember, type Membership, type MembershipEvents } from './membership.ts';
 
 const protocolType = 'consumer';
 /** Kafka waits this much longer than the rebalance timeout for a JoinGroup response. */
@@ -260,6 +260,7 @@ export class GroupMembership implements Membership {
   #onGroupError(error: unknown): void {
     if (!(error instanceof ClientError)) throw error;
     if (!(error instanceof BrokerError)) return;
+    if (isFatalForMember(error)) this.#events.fail(error);
     switch (error.code) {
       case 'UNKNOWN_MEMBER_ID':
       case 'ILLEGAL_GENERATION':

@@ -35,6 +35,13 @@ export interface MembershipEvents {
   owned(): readonly TopicPartition[];
   /** Wakes up a waiting poll. */
   notify(): void;
+  /** Makes the next poll reject. */
+  fail(error: BrokerError): void;
+}
+
+/** Whether the application has to learn of a failed heartbeat. Otherwise it would go on reading outside its group. */
+export function isFatalForMember({ code }: BrokerError): boolean {
+  return code === 'FENCED_INSTANCE_ID' || code === 'GROUP_AUTHORIZATION_FAILED';
 }
 
 /** Whether a failed join is a normal part of the protocol, so that the consumer tries again. */
