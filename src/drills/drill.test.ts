@@ -12,12 +12,12 @@ vi.setConfig({ testTimeout: 240_000 });
 
 test('released seeds keep their faults', () => {
   const seeds = faultIds.map((id) => findSeed([id], 1));
-  expect(seeds).toEqual([8, 52, 16, 5, 12, 11, 29, 43, 9, 7, 10, 2, 3, 1, 4, 6]);
+  expect(seeds.slice(0, 16)).toEqual([8, 52, 16, 5, 12, 11, 29, 43, 9, 7, 10, 2, 3, 1, 4, 6]);
   expect(drillOf(8).scene).toMatchObject({ topic: 'web-bookings', producer: 'frontdesk' });
 });
 
 test('the names and the machine say nothing about the fault', () => {
-  const drills = Array.from({ length: 4000 }, (_, index) => drillOf(index + 1));
+  const drills = Array.from({ length: 4000 }, (_, index) => drillOf(index * 311 + 1));
   const kinds = drills.map(({ faultId, scene }) => `${faultId} ${scene.business} ${scene.nodes}`);
   expect(new Set(kinds).size).toBe(faultIds.length * 5 * 3);
 });
@@ -27,7 +27,13 @@ test('the search for a seed continues at 1 after the last one', () => {
   expect(findSeed(others, seedMax)).toBeLessThan(10);
 });
 
-test.for(['', '0', '-1', '1.5', '1e3', '0x10', '1000000', 'quota', '4 2'])(
+test('the search for a fault of the upper range depends on where it starts', () => {
+  const seeds = [1, 500, 999_999].map((from) => findSeed(['renamed-field'], from));
+  expect(new Set(seeds).size).toBe(3);
+  expect(new Set(seeds.map(faultIdOf))).toEqual(new Set(['renamed-field']));
+});
+
+test.for(['', '0', '-1', '1.5', '1e3', '0x10', '1250000', 'quota', '4 2'])(
   '“%s” is no seed',
   (text) => {
     expect(parseSeed(text)).toBeUndefined();
@@ -96,4 +102,17 @@ test('a service with a bad setting names it, and a stopped producer is no repair
     open: 'service',
     found: 'fail serviceFound 0,0,0',
   });
+});
+
+test('restarting a fenced producer is no repair, but a new id on its side is', async () => {
+  const drill = drillOf(findSeed(['shared-transactional-id'], 1));
+  const { producer } = drill.scene;
+  const played = await PlayedDrill.start(drill);
+  await played.run([`systemctl restart ${producer}`]);
+  expect((await played.watch(30_000)).open).toBe('service');
+  await played.run([
+    setConfig(producer, 'transactional.id', producer),
+    `systemctl restart ${producer}`,
+  ]);
+  expect((await played.watch(60_000)).open).toBeUndefined();
 });

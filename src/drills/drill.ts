@@ -24,6 +24,10 @@ const faults: Readonly<Record<FaultId, FaultOf>> = {
   'shared-group': consumers.sharedGroup,
   'wrong-topic': producers.wrongTopic,
   'lone-coordinator': brokers.loneCoordinator,
+  'rotated-password': producers.rotatedPassword,
+  'shared-transactional-id': producers.sharedTransactionalId,
+  'shared-instance-id': consumers.sharedInstanceId,
+  'renamed-field': producers.renamedField,
 };
 
 export interface Drill {

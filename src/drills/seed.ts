@@ -1,8 +1,6 @@
-/**
- * The ids of the faults. Stored progress and links to seeds depend on this list and its order. A new fault needs seeds
- * above `seedMax`.
- */
-export const faultIds = [
+// Stored progress and links to seeds depend on these lists and their order. A new fault needs seeds above `seedMax`.
+
+const basicFaultIds = [
   'advertised-listener',
   'hot-partition',
   'one-partition',
@@ -21,9 +19,20 @@ export const faultIds = [
   'lone-coordinator',
 ] as const;
 
+const productionFaultIds = [
+  'rotated-password',
+  'shared-transactional-id',
+  'shared-instance-id',
+  'renamed-field',
+] as const;
+
+export const faultIds = [...basicFaultIds, ...productionFaultIds] as const;
+
 export type FaultId = (typeof faultIds)[number];
 
-export const seedMax = 999_999;
+const basicSeedMax = 999_999;
+/** Each fault has about the same number of seeds. */
+export const seedMax = 1_249_999;
 
 /** Returns undefined unless the text is a whole number from 1 to `seedMax`. Accepts full-width digits. */
 export function parseSeed(text: string): number | undefined {
@@ -47,12 +56,15 @@ export function pick<T>(seed: number, subject: string, choices: readonly [T, ...
 }
 
 export function faultIdOf(seed: number): FaultId {
-  return pick<FaultId>(seed, 'fault', faultIds);
+  return pick<FaultId>(seed, 'fault', seed <= basicSeedMax ? basicFaultIds : productionFaultIds);
 }
 
-/** Returns the first seed from `from` on that has one of these faults. Without faults, any seed will do. */
+/** Returns the next seed with one of these faults, starting at `from`. Without faults, any seed will do. */
 export function findSeed(wanted: readonly FaultId[], from: number): number {
-  let seed = from;
+  const isOutOfRange =
+    from <= basicSeedMax && 0 < wanted.length && !basicFaultIds.some((id) => wanted.includes(id));
+  // Otherwise all such searches would end at the same seed.
+  let seed = isOutOfRange ? basicSeedMax + (from % (seedMax - basicSeedMax)) : from;
   while (0 < wanted.length && !wanted.includes(faultIdOf(seed))) seed = (seed % seedMax) + 1;
   return seed;
 }

@@ -1,7 +1,9 @@
-import { clientServers, configPath, internalServers, logPath, machineOf } from '../places.ts';
+import { configPath, internalServers, logPath, machineOf } from '../places.ts';
 import {
   describeTopic,
   type FaultOf,
+  loginListener,
+  loginServers,
   on,
   recreatingTopic,
   setConfig,
@@ -172,7 +174,7 @@ export const firstAcl: FaultOf = (scene) => {
     tool('acls', `--add --allow-principal ${principal} --operation ${operation} --topic ${topic}`);
   const login = (name: string) => ({
     config: {
-      'bootstrap.servers': clientServers.replaceAll('9092', '9096'),
+      'bootstrap.servers': loginServers,
       'security.protocol': 'SASL_PLAINTEXT',
       'sasl.mechanism': 'PLAIN',
       'sasl.jaas.config': `${loginModule} username="${name}" password="drill";`,
@@ -182,11 +184,7 @@ export const firstAcl: FaultOf = (scene) => {
   return {
     symptom: 'stopped',
     broker: (node) => ({
-      listeners: 'CLIENT://:9092,CONTROLLER://:9093,INTERNAL://:9094,APPS://:9096',
-      'advertised.listeners': `CLIENT://worker${node}:9092,INTERNAL://worker${node}:9094,APPS://worker${node}:9096`,
-      'listener.security.protocol.map':
-        'CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT,INTERNAL:PLAINTEXT,APPS:SASL_PLAINTEXT',
-      'sasl.enabled.mechanisms': 'PLAIN',
+      ...loginListener(node, 'PLAIN'),
       'listener.name.apps.plain.sasl.jaas.config': `${loginModule} user_${producer}="drill" user_${consumer}="drill";`,
       'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
       'allow.everyone.if.no.acl.found': true,

@@ -106,3 +106,30 @@ export const sharedGroup: FaultOf = (scene) => {
     values: { twin },
   };
 };
+
+/** Only one of the six threads is a member at a time, and one thread is slower than the producer. */
+export const sharedInstanceId: FaultOf = (scene) => {
+  const { consumer } = scene;
+  const id = `${consumer}-${scene.region}`;
+  const repair = [
+    `sed -i '/^group.instance.id/d' ${configPath(consumer)}`,
+    `systemctl restart ${consumer}`,
+  ];
+  return {
+    symptom: 'late',
+    producer: { unit: { rush: 80 } },
+    consumer: {
+      unit: { 'work.ms': 250 },
+      config: { threads: 6, 'max.poll.records': 5, 'group.instance.id': id },
+    },
+    diagnosis: [
+      showLog(consumer),
+      `${describeGroup(scene)} --members`,
+      `grep -E 'threads|instance' ${configPath(consumer)}`,
+    ],
+    evidence: `FencedInstanceIdException[^]*group.instance.id=${id}`,
+    repair,
+    shortcut: skippingBacklog(scene, repair),
+    values: { id },
+  };
+};

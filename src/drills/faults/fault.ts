@@ -61,6 +61,9 @@ export const describeTopic = ({ topic }: Scene): string =>
 export const describeGroup = ({ group }: Scene): string =>
   tool('consumer-groups', `--describe --group ${group}`);
 
+export const showNextRecord = ({ topic }: Scene): string =>
+  tool('console-consumer', `--topic ${topic} --partition 0 --max-messages 1 --timeout-ms 30000`);
+
 export const showLog = (service: string): string => `journalctl -u ${service} -n 8`;
 
 export function resetOffsets(scene: Scene, how: string, topic = scene.topic): string {
@@ -99,4 +102,17 @@ export function recreatingTopic({ topic, producer, consumer }: Scene): readonly 
     tool('topics', `--create --topic ${topic} --partitions 6 --replication-factor 3`),
     `systemctl restart ${producer} ${consumer}`,
   ];
+}
+
+export const loginServers = clientServers.replaceAll('9092', '9096');
+
+/** Returns the settings that add the listener APPS, at `loginServers`. */
+export function loginListener(node: number, mechanism: string): Settings {
+  return {
+    listeners: 'CLIENT://:9092,CONTROLLER://:9093,INTERNAL://:9094,APPS://:9096',
+    'advertised.listeners': `CLIENT://worker${node}:9092,INTERNAL://worker${node}:9094,APPS://worker${node}:9096`,
+    'listener.security.protocol.map':
+      'CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT,INTERNAL:PLAINTEXT,APPS:SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms': mechanism,
+  };
 }

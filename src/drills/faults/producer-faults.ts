@@ -3,11 +3,16 @@ import {
   describeGroup,
   describeTopic,
   type FaultOf,
+  loginListener,
+  loginServers,
+  moveOffsets,
   on,
   recreatingTopic,
+  replayJournal,
   setConfig,
   setTopicConfig,
   showLog,
+  showNextRecord,
   skippingBacklog,
   tool,
 } from './fault.ts';
@@ -112,5 +117,107 @@ export const openTransaction: FaultOf = (scene) => {
       `systemctl restart ${consumer}`,
     ],
     values: { job },
+  };
+};
+
+export const rotatedPassword: FaultOf = (scene) => {
+  const { producer } = scene;
+  const mechanism = 'SCRAM-SHA-256';
+  const loginModule = 'org.apache.kafka.common.security.scram.ScramLoginModule required';
+  const [old, current] = ['spring', 'autumn'].map((word) => word + scene.number(word, 1000, 9999));
+  const secret = `/etc/${producer}.password`;
+  const rotate = (password = '') => [
+    tool(
+      'configs',
+      `--alter --user ${producer} --add-config '${mechanism}=[password=${password}]'`,
+    ),
+    `echo ${password} > ${secret}`,
+  ];
+  const restart = `systemctl restart ${producer}`;
+  const repair = [`sed -i "s/${old}/$(cat ${secret})/" ${configPath(producer)}`, restart];
+  return {
+    symptom: 'stopped',
+    broker: (node) => ({
+      ...loginListener(node, mechanism),
+      'listener.name.apps.scram-sha-256.sasl.jaas.config': `${loginModule};`,
+    }),
+    producer: {
+      config: {
+        'bootstrap.servers': loginServers,
+        'security.protocol': 'SASL_PLAINTEXT',
+        'sasl.mechanism': mechanism,
+        'sasl.jaas.config': `${loginModule} username="${producer}" password="${old}";`,
+      },
+    },
+    prepare: [
+      ...rotate(old),
+      `echo '# The password is a copy of ${secret}' >> ${configPath(producer)}`,
+    ],
+    strike: [...rotate(current), 'sleep 2', restart],
+    diagnosis: [showLog(producer), `grep password ${configPath(producer)}`, `cat ${secret}`],
+    evidence: `invalid credentials[^]*${old}[^]*${current}`,
+    repair,
+    shortcut: [
+      `systemctl stop ${producer}`,
+      `wc -l < ${journalPath(producer)} > ${sentPath(producer)}`,
+      ...repair,
+    ],
+    values: { secret },
+  };
+};
+
+export const sharedTransactionalId: FaultOf = (scene) => {
+  const { producer, region } = scene;
+  const [node] = scene.nodes;
+  const job = `report-${region}`;
+  const id = `tx-${scene.number('id', 1, 9)}`;
+  const repair = [
+    on(node, setConfig(job, 'transactional.id', job)),
+    on(node, `systemctl restart ${job}`),
+    `systemctl restart ${producer}`,
+  ];
+  return {
+    symptom: 'stopped',
+    producer: { config: { 'transactional.id': id } },
+    extra: {
+      name: job,
+      machine: machineOf(node),
+      unit: { role: 'report' },
+      config: { 'bootstrap.servers': clientServers, topic: 'reports', 'transactional.id': id },
+    },
+    prepare: [tool('topics', '--create --topic reports')],
+    strike: [on(node, `systemctl start ${job}`)],
+    diagnosis: [
+      showLog(producer),
+      `grep transactional.id ${configPath(producer)}`,
+      on(node, 'grep transactional.id /etc/*.properties'),
+    ],
+    evidence: `(ProducerFenced|InvalidProducerEpoch)Exception[^]*${job}.*=${id}`,
+    repair,
+    shortcut: skippingBacklog(scene, repair),
+    values: { job, id },
+  };
+};
+
+export const renamedField: FaultOf = (scene) => {
+  const { producer, consumer } = scene;
+  const deploy = (version: number) => [
+    setConfig(producer, 'schema.version', version),
+    `systemctl restart ${producer}`,
+  ];
+  const rollBack = [...deploy(1), ...moveOffsets(scene, '--to-latest')];
+  return {
+    symptom: 'stopped',
+    producer: { config: { 'schema.version': 1 } },
+    strike: deploy(2),
+    diagnosis: [
+      showLog(consumer),
+      showNextRecord(scene),
+      `tail -n 1 ${journalPath(producer)}`,
+      `grep schema ${configPath(producer)}`,
+    ],
+    evidence: 'RecordDeserializationException[^]*schema.version=2',
+    repair: [...rollBack, replayJournal(scene)],
+    shortcut: rollBack,
   };
 };

@@ -2,12 +2,14 @@ import { writeFileAtomically } from '../../base/file-system.ts';
 import { randomBelow } from '../../base/random.ts';
 import { sleep } from '../../base/scheduler.ts';
 import { describeError } from '../../cli/tool.ts';
+import { ConfigReader } from '../../client/connection/client-config.ts';
 import { ConfigError } from '../../client/connection/client-errors.ts';
 import { Producer } from '../../client/producer/producer.ts';
 import { journalPath, ledgerPath, sentPath } from '../places.ts';
 import { parseRecord } from './business-record.ts';
 import { openLines, readLines } from './line-file.ts';
 import { type RunningService, required } from './running-service.ts';
+import { inTransactions, type SendLines, separately } from './send-lines.ts';
 
 const keyFields = ['id', 'customer', 'region'];
 const sendRecordsMax = 100;
@@ -26,14 +28,19 @@ export async function runProducer(service: RunningService): Promise<void> {
     );
   }
   const topic = required(service, 'topic');
+  const version = new ConfigReader(service.config).oneOf('schema.version', ['1', '2'], '1');
   const producer = new Producer(service.ports, service.config);
   const journal = [...(await readLines(ctx.files, journalPath(name)))];
   const send = (line: string) => {
     const key = encoder.encode(String(parseRecord(line)?.[keyField]));
-    return producer.sendAndWait({ topic, key, value: encoder.encode(line) });
+    const value = encoder.encode(version === '1' ? line : line.replace('"id":', '"number":'));
+    return producer.sendAndWait({ topic, key, value });
   };
+  const sendLines = service.config['transactional.id']
+    ? inTransactions(producer, send)
+    : separately(send);
   stopping.addEventListener('abort', () => void producer.close(1000));
-  await Promise.all([accept(service, journal), forward(service, journal, send)]);
+  await Promise.all([accept(service, journal), forward(service, journal, sendLines)]);
 }
 
 /** Plays the customers. */
@@ -71,7 +78,7 @@ function newRecord({ ctx, unit }: RunningService, id: number): string {
 async function forward(
   service: RunningService,
   journal: readonly string[],
-  send: (line: string) => Promise<unknown>,
+  send: SendLines,
 ): Promise<void> {
   const { ctx, name, stopping, log } = service;
   let sent = Number((await readLines(ctx.files, sentPath(name)))[0]) || 0;
@@ -87,7 +94,7 @@ async function forward(
       pending = journal.slice(sent, sent + sendRecordsMax);
       taken = sent + pending.length;
     }
-    const results = await Promise.allSettled(pending.map(send));
+    const results = await send(pending);
     const failure = results.find((result) => result.status === 'rejected');
     pending = pending.filter((_, index) => results[index]?.status === 'rejected');
     if (failure === undefined && sent < taken) {

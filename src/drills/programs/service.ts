@@ -5,12 +5,14 @@ import { configPath, dataFolder, unitPath } from '../places.ts';
 import { runConsumer } from './consumer-service.ts';
 import { runImport } from './import-service.ts';
 import { runProducer } from './producer-service.ts';
+import { runReport } from './report-service.ts';
 import type { RunningService } from './running-service.ts';
 
 const roles: Readonly<Record<string, (service: RunningService) => Promise<void>>> = {
   producer: runProducer,
   consumer: runConsumer,
   import: runImport,
+  report: runReport,
 };
 
 /** `service NAME`: runs an application of a drill until it gets a signal. `svc` starts it. */

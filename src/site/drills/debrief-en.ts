@@ -179,4 +179,48 @@ export const debriefsEn: Debriefs = {
     lesson:
       '`offsets.topic.replication.factor` counts only when the topic is created. Check the internal topics of a cluster that began as one broker.',
   },
+  'rotated-password': {
+    title: 'a password was rotated on one side',
+    cause:
+      'The SCRAM password of `{producer}` was changed in Kafka and in `{secret}`, but not in the service’s configuration. Open connections kept working, so the outage began only with the next restart.',
+    diagnosis:
+      'The producer’s login fails with invalid credentials. Its password differs from the one in `{secret}`.',
+    repair:
+      'Put the new password into the configuration, and restart the producer. It sends the rest of its journal.',
+    lesson:
+      'A user has one password per SCRAM mechanism. To rotate without an outage, create a second user with the same ACLs, move the clients, and then delete the first.',
+  },
+  'shared-transactional-id': {
+    title: 'two producers share a transactional id',
+    cause:
+      '`{job}` on `{machine}` uses `transactional.id={id}`, like `{producer}`. Each of its runs raises the producer epoch, which fences `{producer}`. It makes no difference that they write to different topics.',
+    diagnosis:
+      'The producer is fenced, and a restart helps only for seconds. So another program keeps registering the same id.',
+    repair:
+      'Give the job its own id. Then restart `{producer}`, because a fenced producer never recovers.',
+    lesson:
+      'Transactional ids are global in a cluster. Build them from the service’s name and the instance, and protect the prefix with an ACL.',
+  },
+  'shared-instance-id': {
+    title: 'six consumers share an instance id',
+    cause:
+      '`{consumer}` passes `group.instance.id={id}` to all six threads. The coordinator takes each one for a restart of the same static member, and fences the previous one. One thread at a time has all partitions.',
+    diagnosis:
+      'Threads fail with FencedInstanceIdException. The group is stable, but has only one member.',
+    repair:
+      'This service cannot give each thread its own id, so remove the setting. The old static member leaves when its session times out.',
+    lesson:
+      'An instance id names one consumer, not one service or host. Alert when a group has fewer members than you have deployed.',
+  },
+  'renamed-field': {
+    title: 'a producer changed its schema',
+    cause:
+      '`{producer}` was deployed with `schema.version=2`, which renames the field `id` to `number`. Kafka accepts any bytes. `{consumer}` needs `id`, so it cannot read any new record.',
+    diagnosis:
+      'Deserialization fails in every partition, so this is more than one bad record. New records have other fields than those in the journal.',
+    repair:
+      'Roll the producer back. The unreadable records stay in the topic, so move the group past them, and send them again from the journal.',
+    lesson:
+      'A rollback does not remove records. A schema registry with FORWARD or FULL compatibility refuses such a change before the first record is written.',
+  },
 };

@@ -143,4 +143,41 @@ export const debriefsZh: Debriefs = {
     lesson:
       '`offsets.topic.replication.factor` 只在创建主题时生效。从单节点扩容而来的集群，要检查内部主题的副本数。',
   },
+  'rotated-password': {
+    title: '密码只换了一边',
+    cause:
+      '`{producer}` 的 SCRAM 密码在 Kafka 和 `{secret}` 里都换了，服务的配置却没有改。已经建立的连接不受影响，所以直到下一次重启才出故障。',
+    diagnosis: '生产者登录时报 invalid credentials，配置里的密码和 `{secret}` 不一致。',
+    repair: '把新密码写进配置，重启生产者，它会补发还没发出的记录。',
+    lesson:
+      '一个用户在每种 SCRAM 机制下只有一个密码。想不停机换密码，就新建一个权限相同的用户，等客户端都切过去，再删除旧用户。',
+  },
+  'shared-transactional-id': {
+    title: '两个生产者共用一个事务 id',
+    cause:
+      '`{machine}` 上的 `{job}` 和 `{producer}` 都配置了 `transactional.id={id}`。它每运行一次，生产者 epoch 就增大一次，`{producer}` 随即被隔离。两者写的主题不同也没有用。',
+    diagnosis: '生产者被隔离，重启后只能正常几秒，说明有别的程序在反复注册同一个 id。',
+    repair: '给定时任务换一个 id，再重启 `{producer}`，因为被隔离的生产者不会自行恢复。',
+    lesson: '事务 id 在整个集群里是全局的。用服务名加实例编号来命名，并用 ACL 保护这个前缀。',
+  },
+  'shared-instance-id': {
+    title: '六个消费者共用一个实例 id',
+    cause:
+      '`{consumer}` 的六个线程都用了 `group.instance.id={id}`。每来一个，协调者都以为是同一个静态成员重启了，于是隔离前一个。任何时刻都只有一个线程在消费全部分区。',
+    diagnosis: '线程不断报 FencedInstanceIdException。组的状态是稳定的，却只有一个成员。',
+    repair:
+      '这个服务不能给每个线程单独设置 id，所以删掉这项配置。原来的静态成员会在会话超时后被移除。',
+    lesson:
+      '实例 id 标识的是一个消费者，不是一个服务或一台主机。组的成员数少于部署数量时应该告警。',
+  },
+  'renamed-field': {
+    title: '生产者改了 schema',
+    cause:
+      '`{producer}` 发版时启用了 `schema.version=2`，字段 `id` 改名为 `number`。Kafka 不检查内容，照单全收。`{consumer}` 离不开 `id`，新记录一条也读不了。',
+    diagnosis:
+      '每个分区都反序列化失败，可见不是个别坏记录。新记录的字段和 journal 文件里的不一样。',
+    repair: '先回滚生产者。读不了的记录还留在主题里，要让消费者组跳过它们，再从 journal 文件补发。',
+    lesson:
+      '回滚撤不回已经写入的记录。把 schema 注册中心的兼容级别设为 FORWARD 或 FULL，这种改动在写入之前就会被拒绝。',
+  },
 };

@@ -1,5 +1,5 @@
 import { withPassedStep } from '../../course/progress.ts';
-import { type FaultId, faultIds, findSeed, parseSeed, seedMax } from '../../drills/seed.ts';
+import { type FaultId, faultIdOf, faultIds, parseSeed, seedMax } from '../../drills/seed.ts';
 import { storageName } from '../site-url.ts';
 import { changeProgress, readProgress } from '../work/progress-store.ts';
 import { readItem, storeItem } from '../work/stored-item.ts';
@@ -18,7 +18,10 @@ export async function addSolved(fault: FaultId): Promise<void> {
 
 /** Returns a random seed with one of these faults, or with any if there are none. */
 export function randomSeed(faults: readonly FaultId[] = []): number {
-  return findSeed(faults, 1 + Math.floor(Math.random() * seedMax));
+  for (;;) {
+    const seed = 1 + Math.floor(Math.random() * seedMax);
+    if (faults.length === 0 || faults.includes(faultIdOf(seed))) return seed;
+  }
 }
 
 /** Returns the drill that the page opens if its address names none. */

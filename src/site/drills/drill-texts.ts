@@ -47,6 +47,7 @@ const en = {
     'Topic settings: the values in effect, such as `min.insync.replicas`, `retention.ms` and `max.message.bytes`.',
   lookOffsets:
     'Offsets: where each partition starts and ends. The group’s offset should lie in between.',
+  lookRecords: 'Records: the next one that reaches partition 0. Compare it with the journal.',
   lookTopics: 'Topic list: every topic, including any that a producer created by accident.',
   lookBrokers:
     'Brokers: their latest log lines, and their listeners, voters, data directories and other settings.',
@@ -134,6 +135,7 @@ const zh: typeof en = {
   lookSettings:
     '主题配置：实际生效的值，如 `min.insync.replicas`、`retention.ms`、`max.message.bytes`。',
   lookOffsets: 'offset：各分区的起点和终点，消费者组的 offset 应该在两者之间。',
+  lookRecords: '记录：写入分区 0 的下一条记录，可以和 journal 文件里的对比。',
   lookTopics: '主题列表：所有主题，包括生产者无意中自动创建的。',
   lookBrokers: 'broker：最近的日志，以及监听器、voter 名单、数据目录等配置。',
   lookQuorum: 'quorum：当前的 controller 和 voter。凑不齐多数派时，命令会超时。',

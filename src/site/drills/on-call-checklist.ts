@@ -1,4 +1,10 @@
-import { describeGroup, describeTopic, showLog, tool } from '../../drills/faults/fault.ts';
+import {
+  describeGroup,
+  describeTopic,
+  showLog,
+  showNextRecord,
+  tool,
+} from '../../drills/faults/fault.ts';
 import { configPath } from '../../drills/places.ts';
 import type { Scene } from '../../drills/scene.ts';
 import type { DrillTexts } from './drill-texts.ts';
@@ -32,6 +38,7 @@ export function checklistOf(scene: Scene): readonly ChecklistItem[] {
         tool('get-offsets', `--topic ${topic}`),
       ],
     },
+    { says: 'lookRecords', commands: [showNextRecord(scene)] },
     { says: 'lookTopics', commands: [tool('topics', '--list')] },
     {
       says: 'lookBrokers',
