@@ -183,6 +183,27 @@ test('a static member fails once another one has taken its instance id', async (
   await cluster.stop();
 });
 
+test('a cooperative member returns records at once while its group waits for another', async () => {
+  const cluster = await clusterWithRecords(2, 20);
+  const settings = {
+    'group.id': 'g',
+    'max.poll.records': '1',
+    'partition.assignment.strategy': 'CooperativeStickyAssignor',
+  };
+  const members = [consumerOf(cluster, settings), consumerOf(cluster, settings)];
+  for (const member of members) member.subscribe([topic]);
+  await pollUntil(cluster, members, () => members.every((each) => each.assignment.length === 1));
+  const [active] = members;
+  await cluster.run(active.poll(2000));
+  active.enforceRebalance();
+  const { clock } = cluster.client();
+  const beforeMs = clock.monotonicMs();
+  expect(await cluster.run(active.poll(2000))).toHaveLength(1);
+  expect(clock.monotonicMs() - beforeMs).toBeLessThan(100);
+  await cluster.run(Promise.all(members.map((member) => member.close())));
+  await cluster.stop();
+});
+
 test('seek, pause and resume decide what a poll gives', async () => {
   const cluster = await clusterWithRecords(1, 5);
   const consumer = consumerOf(cluster, {});

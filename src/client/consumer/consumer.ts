@@ -72,9 +72,10 @@ export class Consumer {
     this.#starts = new StartingPositions(config, this.#admin, this.#subscriptions, (partitions) =>
       this.committed(partitions),
     );
-    this.#rebalancer = new Rebalancer(client, this.#subscriptions, async () => {
+    const autoCommit = async () => {
       if (config.commitsAutomatically) await this.#commitQuietly();
-    });
+    };
+    this.#rebalancer = new Rebalancer(client, this.#subscriptions, autoCommit, () => this.wakeUp());
     this.#committedAtMs = ports.clock.monotonicMs();
   }
 

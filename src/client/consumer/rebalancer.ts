@@ -13,16 +13,19 @@ export class Rebalancer {
   readonly #client: ClusterClient;
   readonly #subscriptions: SubscriptionState;
   readonly #autoCommit: () => Promise<void>;
+  readonly #onChanged: () => void;
   #isStopped = false;
 
   constructor(
     client: ClusterClient,
     subscriptions: SubscriptionState,
     autoCommit: () => Promise<void>,
+    onChanged: () => void,
   ) {
     this.#client = client;
     this.#subscriptions = subscriptions;
     this.#autoCommit = autoCommit;
+    this.#onChanged = onChanged;
   }
 
   get owned(): readonly TopicPartition[] {
@@ -79,6 +82,7 @@ export class Rebalancer {
       await work();
     } finally {
       this.isChanging = false;
+      this.#onChanged();
     }
   }
 }
