@@ -3,6 +3,7 @@ import EventEmitter from 'events/';
 import { Readable, Writable } from 'readable-stream';
 import type { Signal } from '../../base/program.ts';
 import { FdSink, FdSource } from '../process/standard-streams.ts';
+import { theProcess } from './node-process.ts';
 import { nodeRuntime } from './runtime.ts';
 import { systemError } from './system-error.ts';
 
@@ -84,7 +85,9 @@ export class ChildProcess extends EventEmitter {
     return this;
   }
 
-  kill(signal: Signal = 'SIGTERM'): boolean {
+  kill(name: Signal | 'SIGSTOP' = 'SIGTERM'): boolean {
+    // Simplified: the lab has only one signal that stops a process.
+    const signal = name === 'SIGSTOP' ? 'SIGTSTP' : name;
     this.killed = true;
     void this.#started.then(() => {
       if (this.pid !== undefined)
@@ -111,7 +114,7 @@ export class ChildProcess extends EventEmitter {
     const [input = 0, output = 1, errors = 2] = await Promise.all(streams.map((s) => s.childFd));
     const answer = await kernel.call('spawn', {
       command,
-      env: options.env ?? currentEnvironment(),
+      env: options.env ?? theProcess().env,
       cwd: options.cwd ?? context.cwd,
       fds: [input, output, errors],
       group: context.start.group,
@@ -174,11 +177,6 @@ function ended(stream: Readable | null): Promise<void> {
 
 function stdioOf({ stdio }: SpawnOptions, fd: number): string {
   return (typeof stdio === 'string' ? stdio : stdio?.[fd]) ?? 'pipe';
-}
-
-function currentEnvironment(): Record<string, string | undefined> {
-  return (globalThis as unknown as { process: { env: Record<string, string | undefined> } }).process
-    .env;
 }
 
 export function spawn(file: string, ...rest: unknown[]): ChildProcess {
