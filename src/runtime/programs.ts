@@ -1,16 +1,22 @@
 import type { Program } from '../base/program.ts';
 import { programs as kafkaPrograms } from '../cli/programs.ts';
 import { drillPrograms } from '../drills/programs/programs.ts';
-import { labHost } from '../monitor/programs/efak-host.ts';
+import { type EfakHost, labHost } from '../monitor/programs/efak-host.ts';
 import { efakPrograms } from '../monitor/programs/programs.ts';
 
 /** A program by the name that its executable file gives; each is a chunk of its own, loaded when it is started. */
 export type ProgramRegistry = ReadonlyMap<string, () => Promise<Program>>;
 
+const efakHost: EfakHost = {
+  ...labHost,
+  compileSchema: async (source) =>
+    (await import('./nodejs/compile-schema.ts')).compileSchema(source),
+};
+
 /** The programs of the lab. */
 export const programs: ProgramRegistry = new Map([
   ...Object.entries(kafkaPrograms),
-  ...Object.entries(efakPrograms(labHost)),
+  ...Object.entries(efakPrograms(efakHost)),
   ...Object.entries(drillPrograms),
   ['bash', loadShell],
   ['sh', loadShell],

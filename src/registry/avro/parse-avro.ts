@@ -1,4 +1,4 @@
-/// <reference path="./avsc-types.d.ts" />
+/// <reference path="../../base/avsc-types.d.ts" />
 import avsc from 'avsc/lib/types.js';
 import { invalidSchema } from './schema-text.ts';
 

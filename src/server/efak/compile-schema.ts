@@ -1,8 +1,12 @@
 import type { PayloadDecoder, SchemaSource } from '../../monitor/records/schema-registry.ts';
 
-/** Loads the library for a schema when it is first needed. Both generate code, so they run only on Node. */
+/** Loads the library for a schema when it is first needed. */
 export async function compileSchema(source: SchemaSource): Promise<PayloadDecoder> {
   return source.type === 'AVRO'
-    ? (await import('./avro-decoder.ts')).avroDecoder(source)
+    ? (await import('../../monitor/records/avro-decoder.ts')).avroDecoder(source, asBuffer)
     : (await import('./protobuf-decoder.ts')).protobufDecoder(source);
+}
+
+function asBuffer(bytes: Uint8Array): Buffer {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 }

@@ -2,8 +2,8 @@ import { stringify } from 'lossless-json';
 import protobuf from 'protobufjs';
 import descriptor from 'protobufjs/google/protobuf/descriptor.json' with { type: 'json' };
 import type { PayloadDecoder, SchemaSource } from '../../monitor/records/schema-registry.ts';
+import { shortestFloat } from '../../monitor/records/shortest-float.ts';
 import { builtInFile } from './protobuf-built-ins.ts';
-import { shortestFloat } from './shortest-float.ts';
 
 const indexesMax = 32;
 const conversion = { longs: BigInt, enums: String, bytes: String, defaults: true, json: true };

@@ -1,9 +1,15 @@
-import avsc from 'avsc';
+/// <reference path="../../base/avsc-types.d.ts" />
+import avsc from 'avsc/lib/types.js';
 import { LosslessNumber, stringify } from 'lossless-json';
-import type { PayloadDecoder, SchemaSource } from '../../monitor/records/schema-registry.ts';
+import type { PayloadDecoder, SchemaSource } from './schema-registry.ts';
 import { shortestFloat } from './shortest-float.ts';
 
-const { Type, types } = avsc;
+const { Type, builtins: types } = avsc;
+
+/** Node's Buffer, which avsc needs. A browser tab has the package `buffer` in its place. */
+interface Buffer extends Uint8Array {
+  toString(encoding?: 'hex' | 'base64'): string;
+}
 
 /** The part of avsc's reader that `readBlocks` needs. */
 interface Tap {
@@ -20,8 +26,8 @@ interface Readable {
 
 /** avsc's own long refuses values beyond 2^53. */
 const long = types.LongType.__with({
-  fromBuffer: (bytes: Buffer) => bytes.readBigInt64LE(),
-  toBuffer: () => Buffer.alloc(8),
+  fromBuffer: (bytes: Buffer) => new DataView(bytes.buffer, bytes.byteOffset).getBigInt64(0, true),
+  toBuffer: () => new Uint8Array(8),
   fromJSON: BigInt,
   toJSON: Number,
   isValid: (value: unknown) => typeof value === 'bigint',
@@ -49,7 +55,7 @@ class ShortFloat extends types.FloatType {
 class CheckedArray extends types.ArrayType {
   _read(tap: Tap): unknown[] {
     const items: unknown[] = [];
-    readBlocks(tap, () => items.push((this.itemsType as unknown as Readable)._read(tap)));
+    readBlocks(tap, () => items.push((this.itemsType as Readable)._read(tap)));
     return items;
   }
 }
@@ -68,12 +74,12 @@ class CheckedMap extends types.MapType {
 class Decimal extends types.LogicalType {
   readonly #scale: number;
 
-  constructor(schema: avsc.Schema, options: object) {
+  constructor(schema: unknown, options: object) {
     super(schema, options);
     this.#scale = Math.min(100, (schema as { readonly scale?: number }).scale ?? 0);
   }
 
-  protected override _fromValue(bytes: Buffer): LosslessNumber {
+  _fromValue(bytes: Buffer): LosslessNumber {
     const whole = BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.toString('hex')}`));
     const digits = String(whole < 0n ? -whole : whole).padStart(this.#scale + 1, '0');
     const point = digits.length - this.#scale;
@@ -84,7 +90,10 @@ class Decimal extends types.LogicalType {
 }
 
 /** Returns a decoder for JSON in which unions are plain values, numbers keep all digits, and bytes are Base64. */
-export function avroDecoder({ text, references }: SchemaSource): PayloadDecoder {
+export function avroDecoder(
+  { text, references }: SchemaSource,
+  asBuffer: (bytes: Uint8Array) => Buffer,
+): PayloadDecoder {
   const options = { registry: {}, logicalTypes: { decimal: Decimal }, wrapUnions: true, typeHook };
   // Defaults are only for readers with another schema. Java accepts some that avsc would refuse.
   const parse = (schema: string) =>
@@ -93,25 +102,22 @@ export function avroDecoder({ text, references }: SchemaSource): PayloadDecoder 
       options,
     );
   for (const reference of references.values()) parse(reference);
-  const type = parse(text);
-  return (payload) =>
-    stringify(
-      plain(type.fromBuffer(Buffer.from(payload.buffer, payload.byteOffset, payload.length))),
-    ) ?? 'null';
+  const type = parse(text) as { fromBuffer(bytes: Buffer): unknown };
+  return (payload) => stringify(plain(type.fromBuffer(asBuffer(payload)))) ?? 'null';
 }
 
-function typeHook(schema: unknown, options: object): avsc.Type | undefined {
+function typeHook(schema: unknown, options: object): object | undefined {
   const name = typeof schema === 'string' ? schema : (schema as { readonly type?: unknown }).type;
   if (name === 'long') return long;
   if (name === 'float') return new ShortFloat();
-  if (name === 'array') return new CheckedArray(schema as avsc.Schema, options);
-  return name === 'map' ? new CheckedMap(schema as avsc.Schema, options) : undefined;
+  if (name === 'array') return new CheckedArray(schema, options);
+  return name === 'map' ? new CheckedMap(schema, options) : undefined;
 }
 
 function plain(value: unknown): unknown {
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
   if (typeof value !== 'object' || value === null || value instanceof LosslessNumber) return value;
-  if (Buffer.isBuffer(value)) return value.toString('base64');
+  if (value instanceof Uint8Array) return (value as Buffer).toString('base64');
   if (Array.isArray(value)) return value.map(plain);
   // A branch of a union inherits this method. A record could only have a field of that name.
   const isBranch = !Object.hasOwn(value, 'unwrap') && 'unwrap' in value;
