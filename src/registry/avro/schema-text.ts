@@ -6,9 +6,9 @@ const jsonString = /"(?:[^"\\]|\\.)*"/g;
 
 /** Returns a schema's JSON without white space. Numbers keep all their digits. Throws RegistryError. */
 export function compactSchema(given: string): string {
-  const text = given.trim();
-  if (schemaBytesMax < new TextEncoder().encode(text).length)
+  if (schemaBytesMax < new TextEncoder().encode(given.trim()).length)
     throw new RegistryError('schemaTooLarge', `A schema may have up to ${schemaBytesMax} bytes.`);
+  const text = withoutComments(given.trim());
   try {
     JSON.parse(text);
   } catch (error) {
@@ -20,6 +20,14 @@ export function compactSchema(given: string): string {
     if (nestingMax < depth) throw invalidSchema(`it is nested more than ${nestingMax} levels deep`);
   }
   return text.replace(new RegExp(`(${jsonString.source})|\\s+`, 'g'), '$1');
+}
+
+/** Java's Avro allows comments, such as a licence. Spaces replace them, so that errors have the right position. */
+function withoutComments(text: string): string {
+  // An unclosed string or comment matches too. Otherwise the search would take quadratic time.
+  return text.replace(/"(?:[^"\\]|\\.)*"?|(\/\/[^\r\n]*|\/\*.*?\*\/)|\/\*.*/gs, (whole, comment) =>
+    comment === undefined ? whole : whole.replace(/[^\n]/g, ' '),
+  );
 }
 
 /** Returns the same text for schemas that differ only in the order of their keys, or as `{"type":"int"}` from `"int"`. */
