@@ -39,7 +39,7 @@ export function parseJaasFile(text: string): ReadonlyMap<string, readonly JaasEn
   while (0 < tokens.length) {
     const name = takeWord(tokens);
     if (name === undefined || !takeSign(tokens, '{'))
-      throw new JaasError('Expected a section such as KafkaClient { … };');
+      throw new JaasError(slipIn(name) ?? 'Expected a section such as KafkaClient { … };');
     const entries: JaasEntry[] = [];
     while (!takeSign(tokens, '}')) {
       if (tokens.length === 0) throw new JaasError('A section does not end with };');
@@ -64,7 +64,9 @@ function takeEntry(tokens: Token[]): JaasEntry {
   const module = takeWord(tokens);
   if (module === undefined) throw new JaasError('Login module not specified');
   if (!flags.includes(takeWord(tokens)?.toLowerCase() ?? ''))
-    throw new JaasError("Invalid login module control flag in JAAS config: expected 'required'");
+    throw new JaasError(
+      slipIn(module) ?? "Invalid login module control flag in JAAS config: expected 'required'",
+    );
   const options = new Map<string, string>();
   while (!takeSign(tokens, ';')) {
     const name = takeWord(tokens);
@@ -72,12 +74,21 @@ function takeEntry(tokens: Token[]): JaasEntry {
     const value = takeSign(tokens, '=') ? takeWord(tokens) : undefined;
     if (value === undefined) {
       throw new JaasError(
-        `Value not specified for option ${options.size + 1} in JAAS config: expected name="value"`,
+        slipIn(name) ??
+          `Value not specified for option ${options.size + 1} in JAAS config: expected name="value"`,
       );
     }
     options.set(name, value);
   }
   return { module, options };
+}
+
+/** Explains a word at which parsing has failed, if it has a common slip. */
+function slipIn(word = ''): string | undefined {
+  if (word.startsWith('#')) return 'A comment in a JAAS config begins with //, not with #';
+  return /[；＝｛｝]/.test(word)
+    ? 'JAAS config contains a full-width sign: write ; = { } instead'
+    : undefined;
 }
 
 function takeWord(tokens: Token[]): string | undefined {
