@@ -31,6 +31,9 @@ export function kafkaView(withAdmin: WithAdmin): Kafka {
       }),
     transactions: () => ask((admin) => new TransactionAdmin(admin).list()),
     quorum: () => ask(readQuorum),
+    acls: () => ask(async (admin) => (await import('./read-security.ts')).readAcls(admin)),
+    user: (name) =>
+      ask(async (admin) => (await import('./read-security.ts')).readUser(admin, name)),
   };
 }
 

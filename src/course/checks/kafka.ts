@@ -21,6 +21,10 @@ export interface Kafka {
   commits(group: string): Promise<readonly Commit[]>;
   transactions(): Promise<readonly Transaction[]>;
   quorum(): Promise<Quorum>;
+  /** Needs a cluster with an authorizer. */
+  acls(): Promise<readonly Acl[]>;
+  /** A name that the cluster does not know has no mechanisms and no quotas. */
+  user(name: string): Promise<User>;
 }
 
 export interface Broker {
@@ -103,6 +107,25 @@ export interface Commit {
 export interface Transaction {
   readonly transactionalId: string;
   readonly state: string;
+}
+
+/** Has the words that `kafka-acls.sh --list` prints, such as `TOPIC`, `PREFIXED`, `READ` and `ALLOW`. */
+export interface Acl {
+  readonly resourceType: string;
+  readonly resourceName: string;
+  readonly patternType: string;
+  /** Such as `User:alice`. */
+  readonly principal: string;
+  readonly host: string;
+  readonly operation: string;
+  readonly permissionType: string;
+}
+
+export interface User {
+  /** The SCRAM mechanisms for which the user has a password. */
+  readonly mechanisms: readonly string[];
+  /** The user's own quotas, such as `producer_byte_rate`, without the defaults. */
+  readonly quotas: Readonly<Record<string, number>>;
 }
 
 export interface Quorum {
