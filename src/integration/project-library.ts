@@ -11,8 +11,14 @@ const exported = ['streams', 'typescript', 'lab-hosts'];
 export async function packProjectLibrary(outdir: string): Promise<void> {
   const names = [...exported, 'typescript-hooks', 'project'];
   const entries = Object.fromEntries(names.map((name) => [name, `src/bin/${name}.ts`]));
-  await bundleEntries(outdir, entries, { minifyWhitespace: true });
-  const exports = Object.fromEntries(exported.map((name) => [`./${name}`, `./${name}.mjs`]));
+  await bundleEntries(
+    outdir,
+    { ...entries, kafka: 'src/bin/start-kafka.ts' },
+    { minifyWhitespace: true },
+  );
+  const exports = Object.fromEntries(
+    [...exported, 'kafka'].map((name) => [`./${name}`, `./${name}.mjs`]),
+  );
   const manifest = { name: 'brokerlab', version: packageVersion(), type: 'module', exports };
   writeFileSync(join(outdir, 'package.json'), JSON.stringify(manifest, null, 2));
   const bundled = readdirSync(outdir);

@@ -16,7 +16,8 @@ export async function startProject(args: readonly string[]): Promise<ExitCode> {
     return 1;
   }
   const given = process.env['BOOTSTRAP_SERVERS'];
-  const kafka = given ? undefined : await startBroker(settings);
+  const hasOwnBroker = /['"]brokerlab\/kafka['"]/.test(readFileSync(program, 'utf8'));
+  const kafka = given || hasOwnBroker ? undefined : await startBroker(settings);
   try {
     const preloads = ['--import', 'brokerlab/typescript', '--import', 'brokerlab/lab-hosts'];
     const env = { BOOTSTRAP_SERVERS: kafka?.bootstrapServers ?? given };

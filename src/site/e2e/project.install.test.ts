@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
+import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startKafka } from '../../server/kafka/start-kafka.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
@@ -22,14 +23,19 @@ const run = promisify(execFile);
 
 /** Runs a command in the playground, then downloads and unpacks one of its examples. */
 async function downloadExample(name: string, command: string): Promise<string> {
-  const { page, context } = await site.open('/en/playground/');
+  const { page } = await site.open('/en/playground/');
   expect(await page.evaluate(`lab.exec(${JSON.stringify(command)})`)).toMatchObject({
     exitCode: 0,
   });
-  const saving = page.waitForEvent('download');
-  await page.locator(`[data-download$="${name}"]`).dispatchEvent('click');
+  return await downloadWith(page.locator(`[data-download$="${name}"]`));
+}
+
+/** Clicks a button, unpacks its download, and closes the page. */
+async function downloadWith(button: Locator): Promise<string> {
+  const saving = button.page().waitForEvent('download');
+  await button.dispatchEvent('click');
   const zip = readFileSync(await (await saving).path());
-  await context.close();
+  await button.page().context().close();
   const folder = mkdtempSync(join(tmpdir(), '我的 project-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   for (const [path, bytes] of Object.entries(unzipSync(zip))) {
@@ -79,4 +85,20 @@ test('a kafkajs program that names worker1 gets the lab’s topics, or uses anot
   const env = { ...process.env, BOOTSTRAP_SERVERS: kafka.bootstrapServers };
   await run('npm', ['start'], { cwd, env });
   expect((await run('npm', ['start'], { cwd, env })).stdout).toContain('partition 0 at offset 5');
+});
+
+test('the TLS project of the lesson on logins refuses four clients and serves the fifth', async () => {
+  const { page } = await site.open('/en/05-production/01-logins-and-rights/');
+  await page.evaluate('lab.start()');
+  await page.locator('lab-file', { hasText: 'Tls.js' }).getByRole('button').click();
+  const cwd = await downloadWith(page.getByRole('button', { name: 'Download project' }));
+  await run('npm', ['install', '--no-audit'], { cwd });
+  const { stdout } = await run('npm', ['start', '--silent'], { cwd });
+  expect(stdout.trim().split('\n\n')).toEqual([
+    expect.stringMatching(/^1\. .*\n +failed: /),
+    expect.stringMatching(/failed: .*unable to verify/),
+    expect.stringMatching(/failed: .*does not match certificate/),
+    expect.stringMatching(/failed: .*Invalid username or password/),
+    expect.stringMatching(/stored at offset 0$/),
+  ]);
 });
