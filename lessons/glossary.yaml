@@ -130,8 +130,8 @@ committed-offset:
   en: {terms: [committed offset, __consumer_offsets], text: 'The offset at which a group resumes a partition. Kafka stores it in the internal topic __consumer_offsets.'}
   zh: {terms: [已提交的 offset, __consumer_offsets], text: '消费者组下次继续读取的位置，保存在内部主题 __consumer_offsets 里。'}
 group-coordinator:
-  en: {terms: [group coordinator, coordinator], only: [00-start, 06-class], text: 'The broker that manages a group’s membership and committed offsets.'}
-  zh: {terms: [协调者], only: [00-start, 06-class], text: '管理某个消费者组的成员和 offset 的 broker。'}
+  en: {terms: [group coordinator, coordinator], only: [00-start, 05-production/03-rebalances, 06-class], text: 'The broker that manages a group’s membership and committed offsets.'}
+  zh: {terms: [协调者], only: [00-start, 05-production/03-rebalances, 06-class], text: '管理某个消费者组的成员和 offset 的 broker。'}
 heartbeat:
   en: {terms: [heartbeat], text: 'A periodic request that shows that a consumer or a broker is still alive.'}
   zh: {terms: [心跳], text: '消费者或 broker 定期发出的请求，表示自己还活着。'}
@@ -229,8 +229,8 @@ observer:
   en: {terms: [observer], text: 'A node that replicates the metadata log without voting, such as a broker.'}
   zh: {terms: [observer], text: '复制元数据日志但不投票的节点，例如 broker。'}
 fencing:
-  en: {terms: [fencing, fence, fenced], only: &fencing [02-monitoring, 03-kraft, 04-streams/07-exactly-once, 06-class], text: 'Shutting out a broker or a producer that is presumed dead or has been replaced, in case it is still running.'}
-  zh: {terms: [隔离], only: *fencing, text: '把被判定宕机或已被取代的 broker、生产者排除在外，防止它继续工作。'}
+  en: {terms: [fencing, fence, fenced], only: &fencing [02-monitoring, 03-kraft, 04-streams/07-exactly-once, 05-production, 06-class], text: 'Shutting out a broker or a client that is presumed dead or has been replaced, in case it is still running.'}
+  zh: {terms: [隔离], only: *fencing, text: '把被判定宕机或已被取代的 broker、客户端排除在外，防止它继续工作。'}
 split-brain:
   en: {terms: [split brain], text: 'Two nodes act as the leader at the same time, and their data diverges.'}
   zh: {terms: [脑裂], text: '两个节点同时充当 leader，数据因此出现分歧。'}
@@ -339,3 +339,99 @@ last-stable-offset:
 connect:
   en: {terms: [Kafka Connect], text: 'Kafka’s framework for copying data between topics and other systems.'}
   zh: {terms: [Kafka Connect], text: 'Kafka 自带的框架，在主题和其他系统之间搬运数据。'}
+authentication:
+  en: {terms: [authentication], text: 'Establishing which user is behind a connection, with a password, a token or a certificate.'}
+  zh: {terms: [认证], text: '通过密码、令牌或证书确定连接背后是哪个用户。'}
+sasl:
+  en: {terms: [SASL], text: 'The framework for logins in Kafka’s protocol. Its mechanisms include PLAIN, SCRAM and OAUTHBEARER.'}
+  zh: {terms: [SASL], text: 'Kafka 协议里的登录框架，可选的机制有 PLAIN、SCRAM、OAUTHBEARER 等。'}
+scram:
+  en: {terms: [SCRAM], text: 'A login in which the client proves that it knows the password without sending it.'}
+  zh: {terms: [SCRAM], text: '一种登录机制：客户端不发送密码，也能证明自己知道密码。'}
+jaas:
+  en: {terms: [JAAS], text: 'Java’s login framework. Its configuration names a login module and options such as the user and the password.'}
+  zh: {terms: [JAAS], text: 'Java 的登录框架，配置里写明登录模块，以及用户名、密码等选项。'}
+principal:
+  en: {terms: [principal], only: [05-production], text: 'The identity that ACLs and quotas refer to, such as User:billing.'}
+  zh: {terms: [主体], only: [05-production], text: 'ACL 和配额所针对的身份，例如 User:billing。'}
+authorizer:
+  en: {terms: [authorizer], text: 'The part of a node that checks each request against the ACLs.'}
+  zh: {terms: [授权器], text: '节点里按 ACL 检查每个请求的组件。'}
+tls:
+  en: {terms: [TLS, SSL], text: 'Encrypts a connection and proves the server’s identity with a certificate. Kafka’s settings call it SSL.'}
+  zh: {terms: [TLS, SSL], text: '加密连接，并用证书证明服务器的身份。Kafka 的配置里称为 SSL。'}
+key-store:
+  en: {terms: [key store, keystore], text: 'A file with a program’s own private key and certificate.'}
+  zh: {terms: [密钥库], text: '保存程序自己的私钥和证书的文件，即 keystore。'}
+trust-store:
+  en: {terms: [trust store, truststore], text: 'A file with the certificates of the authorities that a program trusts.'}
+  zh: {terms: [信任库], text: '保存程序所信任的 CA 证书的文件，即 truststore。'}
+transaction-coordinator:
+  en: {terms: [transaction coordinator], text: 'The broker that tracks a transactional id, and has its commit or abort markers written.'}
+  zh: {terms: [事务协调者], text: '管理某个事务 id 的 broker，负责让各分区写入提交或中止标记。'}
+producer-epoch:
+  en: {terms: [producer epoch], text: 'A counter that goes up when a transactional id is registered again. Writes with an older one are refused.'}
+  zh: {terms: [生产者 epoch], text: '事务 id 每次重新注册都会增大的编号，带着旧编号的写入会被拒绝。'}
+zombie:
+  en: {terms: [zombie], text: 'An instance that was presumed dead and replaced, but is still running.'}
+  zh: {terms: [僵尸实例], text: '已被判定宕机并被取代，实际上却还在运行的实例。'}
+eager-rebalance:
+  en: {terms: [eager rebalance], text: 'A rebalance in which every member first gives up all its partitions.'}
+  zh: {terms: [eager 再均衡], text: '每个成员都先交出全部分区的再均衡方式。'}
+cooperative-rebalance:
+  en: {terms: [cooperative rebalance], text: 'A rebalance in two rounds, in which members give up only the partitions that move.'}
+  zh: {terms: [协作式再均衡], text: '分两轮进行的再均衡，成员只交出需要迁移的分区。'}
+consumer-protocol:
+  en: {terms: [KIP-848, consumer rebalance protocol], text: 'The group protocol in which the coordinator assigns partitions and moves them through each member’s heartbeats.'}
+  zh: {terms: [KIP-848, 新再均衡协议], text: '由协调者计算分配方案，并通过各成员的心跳逐步迁移分区的协议。'}
+static-membership:
+  en: {terms: [static membership, static member], text: 'A consumer with a group.instance.id keeps its partitions if it restarts within its session timeout.'}
+  zh: {terms: [静态成员], text: '设置了 group.instance.id 的消费者，只要在会话超时之前重启完，就能保有原来的分区。'}
+schema:
+  en: {terms: [schema], text: 'A description of the fields of a record and their types.'}
+  zh: {terms: [schema], text: '对记录有哪些字段、各是什么类型的描述。'}
+avro:
+  en: {terms: [Avro], text: 'A binary format that stores values without field names. Reading them needs the schema that they were written with.'}
+  zh: {terms: [Avro], text: '只存字段值、不存字段名的二进制格式，读取时需要写入时所用的 schema。'}
+schema-registry:
+  en: {terms: [schema registry], text: 'A service that stores schemas under ids, and refuses incompatible versions.'}
+  zh: {terms: [schema 注册中心, 注册中心], text: '按 id 保存 schema，并拒绝不兼容版本的服务。'}
+subject:
+  en: {terms: [subject], only: [05-production/04-schemas], text: 'The versions of one schema in a registry. For a topic’s values, its default name is TOPIC-value.'}
+  zh: {terms: [subject], only: [05-production/04-schemas], text: '注册中心里同一个 schema 的各个版本。主题的 value 默认对应“主题名-value”。'}
+reader-schema:
+  en: {terms: [reader’s schema], text: 'The schema that a consumer expects. Avro converts each record from its writer’s schema to this one.'}
+  zh: {terms: [读取方 schema], text: '消费者期望的 schema。Avro 会把每条记录从写入时的结构转换成它。'}
+compatibility-level:
+  en: {terms: [compatibility level], text: 'A registry’s rule for new schemas: they must read old records (backward), be readable with old schemas (forward), or both (full).'}
+  zh: {terms: [兼容级别], text: '注册中心对新 schema 的要求：能读旧记录（BACKWARD）、写出的记录能被旧 schema 读（FORWARD），或两者兼备（FULL）。'}
+rolling-upgrade:
+  en: {terms: [rolling upgrade], text: 'Replacing the software of one node at a time, while the cluster keeps serving clients.'}
+  zh: {terms: [滚动升级], text: '逐个节点更换软件版本，集群在此期间照常服务。'}
+controlled-shutdown:
+  en: {terms: [controlled shutdown], text: 'A stopping broker has the controller move its leaderships away before it exits.'}
+  zh: {terms: [受控关闭, 受控停机, 优雅停机], text: 'broker 退出之前，先让 controller 把它的 leader 转移给其他副本。'}
+metadata-version:
+  en: {terms: [metadata version], text: 'The feature level metadata.version, which decides what the metadata log may contain. It is raised after all nodes are upgraded.'}
+  zh: {terms: [元数据版本], text: '即 metadata.version，决定元数据日志里可以有哪些记录，要等所有节点升级完再提高。'}
+feature-level:
+  en: {terms: [feature level], text: 'A cluster-wide version number that enables a feature. kafka-features.sh shows and changes it.'}
+  zh: {terms: [特性级别, 特性版本], text: '在整个集群启用某项特性的版本号，用 kafka-features.sh 查看和修改。'}
+migration:
+  en: {terms: [KRaft migration, KIP-866], text: 'Moving a running cluster’s metadata from ZooKeeper to KRaft controllers. The records stay on the brokers.'}
+  zh: {terms: [KRaft 迁移, KIP-866], text: '把运行中集群的元数据从 ZooKeeper 搬到 KRaft controller，记录仍留在 broker 上。'}
+dual-write:
+  en: {terms: [dual write, dual-write], only: [05-production], text: 'The phase of a migration in which the KRaft controller copies each change to ZooKeeper, so that you can still go back.'}
+  zh: {terms: [双写], only: [05-production], text: '迁移中的一个阶段：KRaft controller 把每次变更同时写入 ZooKeeper，因此还能回退。'}
+acquisition-lock:
+  en: {terms: [acquisition lock], text: 'Reserves a record for one member of a share group. If it expires, the record can be delivered again.'}
+  zh: {terms: [获取锁, 记录锁], text: '把一条记录暂时留给共享组的某个成员。锁到期后，记录可以再次投递。'}
+acknowledgement-type:
+  en: {terms: [acknowledgement type], text: 'What a share consumer reports for a record: accept (done), release (deliver it again) or reject (give up).'}
+  zh: {terms: [确认类型], text: '共享消费者对一条记录的答复：accept（完成）、release（重新投递）或 reject（放弃）。'}
+delivery-count:
+  en: {terms: [delivery count], text: 'How often a share group has handed out a record.'}
+  zh: {terms: [投递次数], text: '共享组已经把一条记录投递了多少次。'}
+delivery-limit:
+  en: {terms: [delivery limit], text: 'The number of attempts after which a share group stops delivering a record. The default is five.'}
+  zh: {terms: [投递上限, 投递次数上限], text: '共享组对一条记录最多尝试投递的次数，默认五次。'}
