@@ -91,12 +91,13 @@ test('the TLS project of the lesson on logins refuses four clients and serves th
   const { page } = await site.open('/en/05-production/01-logins-and-rights/');
   await page.evaluate('lab.start()');
   await page.locator('lab-file', { hasText: 'Tls.js' }).getByRole('button').click();
+  await page.getByRole('button', { name: 'More actions for Tls.js' }).click();
   const cwd = await downloadWith(page.getByRole('button', { name: 'Download project' }));
   await run('npm', ['install', '--no-audit'], { cwd });
   const { stdout } = await run('npm', ['start', '--silent'], { cwd });
   expect(stdout.trim().split('\n\n')).toEqual([
     expect.stringMatching(/^1\. .*\n +failed: /),
-    expect.stringMatching(/failed: .*unable to verify/),
+    expect.stringMatching(/failed: .*self-signed certificate/),
     expect.stringMatching(/failed: .*does not match certificate/),
     expect.stringMatching(/failed: .*Invalid username or password/),
     expect.stringMatching(/stored at offset 0$/),

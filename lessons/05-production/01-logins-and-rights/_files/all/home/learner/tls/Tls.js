@@ -1,4 +1,4 @@
-// A browser tab has no TLS sockets. Press "Download project", and run this on your computer.
+// This runs only on your computer. Choose "Download project" in the editor's menu.
 import { startKafka } from 'brokerlab/kafka';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { generate } from 'selfsigned';
