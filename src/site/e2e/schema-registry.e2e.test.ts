@@ -19,3 +19,27 @@ test('the manual’s example runs in the playground, and its schema survives kil
   await run('schema-registry-stop');
   await expect.poll(() => run('jps')).not.toContain('SchemaRegistryMain');
 });
+
+test('the lab’s EFAK decodes Avro', async () => {
+  const site = await openSite();
+  onTestFinished(() => site.close());
+  const { page } = await site.open(`${site.insecureOrigin}/en/05-production/04-schemas/`);
+  await page.evaluate('lab.start()');
+  const types = {
+    item: 'string',
+    id: 'long',
+    kg: 'float',
+    tags: { type: 'array', items: 'string' },
+    note: ['null', 'string'],
+  };
+  const fields = Object.entries(types).map(([name, type]) => ({ name, type }));
+  const order = JSON.stringify({ item: '茶', id: -(2 ** 40), kg: 0.1, tags: ['a'], note: 'hot' });
+  const script = `
+    echo '${JSON.stringify({ type: 'record', name: 'Order', fields })}' > wide.avsc
+    node shop/Send.ts wide.avsc '${order}' && efak-start
+    cookie=$(curl -si -H 'content-type: application/json' -d '{"username":"admin","password":"123456"}' \\
+      worker1:8048/api/session | sed -n 's/^set-cookie: \\([^;]*\\);.*/\\1/p')
+    until curl -sf -H "cookie: $cookie" worker1:8048/api/clusters/cluster1/topics/orders/messages; do sleep 1; done`;
+  const { stdout } = await page.evaluate(`lab.exec(${JSON.stringify(script)})`);
+  expect(stdout).toContain(JSON.stringify(order));
+});

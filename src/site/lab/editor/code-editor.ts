@@ -6,7 +6,7 @@ import {
   indentWithTab,
   isolateHistory,
 } from '@codemirror/commands';
-import { javascript } from '@codemirror/lang-javascript';
+import { javascript, javascriptLanguage } from '@codemirror/lang-javascript';
 import { HighlightStyle, StreamLanguage, syntaxHighlighting } from '@codemirror/language';
 import { properties } from '@codemirror/legacy-modes/mode/properties';
 import { shell } from '@codemirror/legacy-modes/mode/shell';
@@ -230,6 +230,7 @@ function withLineFeeds(text: string): string {
 
 function languageOf(path: string): Extension {
   if (/\.[cm]?[jt]sx?$/.test(path)) return javascript({ typescript: /ts/.test(path.slice(-4)) });
+  if (/\.(json|avsc)$/.test(path)) return javascriptLanguage.configure({ top: 'SingleExpression' });
   if (/\.(properties|conf|env)$/.test(path)) return StreamLanguage.define(properties);
   if (/\.sh$/.test(path) || /rc$/.test(path)) return StreamLanguage.define(shell);
   return [];
