@@ -26,7 +26,7 @@ export function giveUp(error: Error) {
 /** Exits when a fetch brings nothing new. */
 export function exitWhenIdle(consumer: Consumer) {
   let isIdle = false;
-  consumer.on(consumer.events.CONNECT, () => console.log('Joining the group...'));
+  console.log('Joining the group...');
   consumer.on(consumer.events.FETCH, () => (isIdle = true));
   consumer.on(consumer.events.START_BATCH_PROCESS, () => (isIdle = false));
   consumer.on(consumer.events.FETCH_START, () => {

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Group } from './group.ts';
 import { draw, measure } from './pauses.ts';
 
+const startMs = 30_000;
 const patienceMs = 12_000;
 
 /** Each begins when A and B share the partitions. */
@@ -12,7 +13,7 @@ const scenarios: Record<string, (group: Group) => Promise<unknown>> = {
     console.log('B freezes, and C joins. B continues 3 s later.');
     group.signal('B', 'STOP');
     group.start('C');
-    await Promise.race([group.untilJoining('C'), sleep(patienceMs)]);
+    await Promise.race([group.untilJoining('C'), sleep(startMs)]);
     await sleep(3000);
     group.signal('B', 'CONT');
     await group.untilSharedBy('ABC', patienceMs);
@@ -50,7 +51,7 @@ try {
   await group.open();
   group.start('A');
   group.start('B');
-  if (!(await group.untilSharedBy('AB', 30_000))) throw new Error('A and B did not both get records.');
+  if (!(await group.untilSharedBy('AB', startMs))) throw new Error('A and B did not both get records.');
   const fromMs = Date.now();
   await sleep(600);
   await play(group);
