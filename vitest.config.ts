@@ -64,6 +64,7 @@ const comparisons = interop(
   'same-as-java',
   'generated',
   'basics-programs',
+  'production-programs',
   'lesson-programs',
   'flink',
   'secured-apache',
