@@ -28,7 +28,7 @@ test('the search for a seed continues at 1 after the last one', () => {
 });
 
 test('the search for a fault of the upper range depends on where it starts', () => {
-  const seeds = [1, 500, 999_999].map((from) => findSeed(['renamed-field'], from));
+  const seeds = [1, 500, 65_536].map((from) => findSeed(['renamed-field'], from));
   expect(new Set(seeds).size).toBe(3);
   expect(new Set(seeds.map(faultIdOf))).toEqual(new Set(['renamed-field']));
 });
