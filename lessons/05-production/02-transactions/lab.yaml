@@ -2,6 +2,7 @@ minutes: 25
 machines: [worker1]
 terminals: {tools: worker1, zombie: worker1}
 editorFiles: [/home/learner/bank/Bookkeeper.ts]
+timeline: transactions
 start:
   - kafka-storage.sh format --ignore-formatted -t $(kafka-storage.sh random-uuid) -c $KAFKA_HOME/config/kraft/server.properties
   - kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties --override group.initial.rebalance.delay.ms=0 --override group.min.session.timeout.ms=1000 --override offsets.topic.num.partitions=1 --override transaction.state.log.num.partitions=1
@@ -30,7 +31,7 @@ steps:
     solution:
       - node ~/bank/Bookkeeper.ts
   zombie:
-    show: ['transactions:entries', zombie, tools]
+    show: [timeline, zombie, tools]
     checks:
       fenced: {code: zombieWasFenced}
       once: {code: recovered, with: 2}

@@ -1,6 +1,7 @@
 minutes: 25
 machines: [worker1]
 editorFiles: [/home/learner/consumer.properties]
+timeline: groups
 start:
   - kafka-storage.sh format --ignore-formatted -t $(kafka-storage.sh random-uuid) -c $KAFKA_HOME/config/kraft/server.properties
   - kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties --override group.initial.rebalance.delay.ms=0 --override offsets.topic.num.partitions=1 --override group.coordinator.rebalance.protocols=classic,consumer --override group.consumer.min.heartbeat.interval.ms=500 --override group.consumer.heartbeat.interval.ms=500

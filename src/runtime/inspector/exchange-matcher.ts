@@ -1,7 +1,6 @@
 import { javaProcesses } from '../../cli/java-processes.ts';
 import { DecodeError } from '../../protocol/errors.ts';
 import { correlationIdOf, decodeRequestHeader } from '../../protocol/frames.ts';
-import type { EndName } from './inspector-calls.ts';
 import type { TapFrame, TappedConnection, TappedEnd } from './tap-messages.ts';
 
 /** A request with its response, or a piece of another protocol. */
@@ -16,6 +15,13 @@ export interface Exchange extends Header {
 export interface NamedConnection {
   readonly from: EndName;
   readonly to: EndName;
+}
+
+export interface EndName {
+  readonly machine: string;
+  /** `Kafka 1043`, `TopicCommand 1051`. */
+  readonly process: string;
+  readonly port: number;
 }
 
 export interface ExchangeListener {

@@ -1,5 +1,5 @@
 import type { TopicIds } from '../../monitor/drawings/state-sampler.ts';
-import type { Exchange } from './exchange-matcher.ts';
+import type { EndName, Exchange } from './exchange-matcher.ts';
 
 /** The list of frames, and the timeline. Each gets the event of its name. */
 export type Reader = 'frames' | 'arrows';
@@ -59,13 +59,6 @@ export interface ExchangeRow {
   readonly requestBytes: number | undefined;
   readonly responseBytes: number | undefined;
   readonly latencyMs: number | undefined;
-}
-
-export interface EndName {
-  readonly machine: string;
-  /** `Kafka 1043`, `TopicCommand 1051`. */
-  readonly process: string;
-  readonly port: number;
 }
 
 export interface ExchangeDetail {
