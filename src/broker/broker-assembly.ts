@@ -1,6 +1,8 @@
 import type { Disposable } from '../base/disposable.ts';
 import type { FileSystem } from '../base/file-system.ts';
 import type { Controller } from '../controller/controller.ts';
+import { isDirectoryAssignmentSupported } from '../controller/features/metadata-version.ts';
+import { metadataVersionOf } from '../controller/image/metadata-image.ts';
 import type { ApiSpec } from '../protocol/api.ts';
 import { LogCleaner } from '../storage/cleaner/log-cleaner.ts';
 import { LogManager } from '../storage/log-manager.ts';
@@ -82,6 +84,7 @@ async function openReplicas(
     nodeId,
     brokerEpoch,
     directoryIds,
+    isSupported: () => isDirectoryAssignmentSupported(metadataVersionOf(controller.image)),
     hasUnreadableDir: config.logDirs.some((logDir) => !directoryIds.has(logDir)),
   });
   let replicas: ReplicaManager | undefined;

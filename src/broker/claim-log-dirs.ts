@@ -1,7 +1,8 @@
 import { FileError } from '../base/file-system.ts';
+import { newUuid } from '../protocol/uuid.ts';
 import { DiskReserve } from '../storage/disk-reserve.ts';
 import { LogDirLock } from '../storage/log-dir-lock.ts';
-import { readMetaProperties } from '../storage/meta-properties.ts';
+import { readMetaProperties, writeMetaProperties } from '../storage/meta-properties.ts';
 import type { KafkaConfig } from './config/kafka-config.ts';
 import { type CheckedLogDirs, checkLogDirs } from './config/log-dirs-check.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
@@ -35,17 +36,52 @@ export async function claimLogDirs(
     const directories = [
       ...new Set([...(await readableLogDirs(ports, config)), config.metadataLogDir]),
     ];
-    const checked = await checkLogDirs(ports.files, directories, config.nodeId);
-    return { ...checked, config, ...(await lockLogDirs(ports, directories)) };
+    // A broker that has migrated from ZooKeeper keeps its `meta.properties` of version 0.
+    const versions = config.isController ? [1] : [0, 1];
+    const checked = await checkLogDirs(ports.files, directories, config.nodeId, versions);
+    return await whileLocked(ports, directories, async () => ({
+      ...checked,
+      config,
+      directoryIds: await completeDirectoryIds(ports, checked, config.nodeId),
+    }));
   }
   for (const logDir of config.logDirs) await ports.files.makeDirectory(logDir);
-  const locked = await lockLogDirs(ports, config.logDirs);
+  return await whileLocked(ports, config.logDirs, () => joinZooKeeper(ports, config, signal));
+}
+
+/** Locks the directories, and releases them again if `identify` fails. */
+async function whileLocked(
+  ports: BrokerPorts,
+  directories: readonly string[],
+  identify: () => Promise<NodeIdentity>,
+): Promise<NodeIdentity & LockedLogDirs> {
+  const locked = await lockLogDirs(ports, directories);
   try {
-    return { ...(await joinZooKeeper(ports, config, signal)), ...locked };
+    return { ...(await identify()), ...locked };
   } catch (error) {
     await locked.unlock();
     throw error;
   }
+}
+
+/** Gives an id to the directories from ZooKeeper mode that have none (KIP-858). */
+async function completeDirectoryIds(
+  { files, clock, random }: BrokerPorts,
+  { clusterId, directoryIds, zkLogDirs }: CheckedLogDirs,
+  nodeId: number,
+): Promise<ReadonlyMap<string, string>> {
+  const ids = new Map(directoryIds);
+  for (const logDir of zkLogDirs.filter((each) => ids.get(each) === '')) {
+    const directoryId = newUuid(random);
+    await writeMetaProperties(
+      files,
+      logDir,
+      { version: 0, clusterId, nodeId, directoryId },
+      clock.nowMs(),
+    );
+    ids.set(logDir, directoryId);
+  }
+  return ids;
 }
 
 /** Leaves out the directories of failed disks. Rejects with FileError if no other directory is left. */

@@ -76,10 +76,10 @@ export class ControllerServer {
     const { scheduler, logger, random } = this.#ports;
     const addresses = this.#listeners?.addresses ?? new Map();
     const { activeController: controller, quorum } = this.#options;
-    const { nodeId, endpoints } = quorum.raft.quorum;
+    const { endpoints } = quorum.raft.quorum;
     this.#registration = new ControllerRegistration(
       { controller, scheduler, logger },
-      controllerRegistrationOf(nodeId, random, endpoints, addresses),
+      controllerRegistrationOf(this.#config, random, endpoints, addresses),
     );
   }
 

@@ -7,6 +7,7 @@ import { BrokerServer } from './broker-server.ts';
 import type { BrokerServices } from './broker-services.ts';
 import { claimLogDirs, type NodeIdentity } from './claim-log-dirs.ts';
 import { KafkaConfig } from './config/kafka-config.ts';
+import { requireMigrated } from './config/log-dirs-check.ts';
 import { unusedConfigWarnings } from './config/unused-configs.ts';
 import { ControllerServer } from './controller-server.ts';
 import { type ControllerRequests, openControllerRequests } from './metadata/controller-requests.ts';
@@ -14,6 +15,7 @@ import { openQuorumNode, type QuorumNode, untilCaughtUp } from './metadata/quoru
 import { metricsAddressOf, serveMetrics } from './metrics/metrics-listener.ts';
 import { nodeMetrics } from './metrics/node-metrics.ts';
 import { RequestMetrics } from './metrics/request-metrics.ts';
+import { loadMigration } from './migration/load-migration.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
 import type { Interceptor } from './network/request-router.ts';
 import { ControllerStartupError, StartupError } from './network/startup-error.ts';
@@ -103,6 +105,8 @@ class KafkaNode implements RunningNode {
   readonly #config: KafkaConfig;
   readonly #zk: NodeIdentity['zk'];
   readonly #directoryIds: ReadonlyMap<string, string>;
+  /** The directories that a KRaft broker has taken over from ZooKeeper mode. */
+  readonly #migratedDirs: readonly string[];
   readonly #ending = new AbortController();
   #end: (how: 'stopped' | 'failed') => void = () => undefined;
   #quorum: QuorumNode | undefined;
@@ -117,6 +121,7 @@ class KafkaNode implements RunningNode {
 
   constructor(ports: BrokerPorts, { config, zk, ...logDirs }: NodeIdentity) {
     this.#zk = zk;
+    this.#migratedDirs = zk ? [] : logDirs.zkLogDirs;
     this.#ports = ports;
     this.#config = config;
     this.nodeId = config.nodeId;
@@ -189,18 +194,14 @@ class KafkaNode implements RunningNode {
     this.#requests?.dispose();
     this.#controllerServer?.dispose();
     await this.#metricsServer?.close(0);
-    await this.#quorum?.close();
+    await (this.#quorum ?? this.#zk)?.close();
   }
 
   async #start(): Promise<void> {
     const ports = this.#ports;
     const config = this.#config;
-    const options = { clusterId: this.clusterId, onFault: this.#fail };
     prepareCodecs(ports);
-    const quorum =
-      this.#zk === undefined
-        ? await openQuorumNode(ports, config, options)
-        : new ZkQuorumNode(ports, config, this.#zk, options);
+    const quorum = await this.#openQuorum();
     this.#quorum = quorum;
     const requests = openControllerRequests(ports, config, quorum);
     this.#requests = requests;
@@ -215,6 +216,16 @@ class KafkaNode implements RunningNode {
     if (config.usesZooKeeper)
       this.#log('kafka.server.KafkaServer', `[KafkaServer id=${this.nodeId}] started`);
     else this.#log(source, `[KafkaRaftServer nodeId=${this.nodeId}] Kafka Server started`);
+  }
+
+  async #openQuorum(): Promise<QuorumNode> {
+    const [ports, config, zk] = [this.#ports, this.#config, this.#zk];
+    const options = { clusterId: this.clusterId, onFault: this.#fail };
+    if (config.isMigrating)
+      return (await loadMigration()).openMigratingNode(ports, config, zk, options);
+    return zk
+      ? new ZkQuorumNode(ports, config, zk, options)
+      : openQuorumNode(ports, config, options);
   }
 
   async #serveMetrics(address: SocketAddress, quorum: QuorumNode): Promise<void> {
@@ -254,7 +265,10 @@ class KafkaNode implements RunningNode {
     this.#brokerServer = broker;
     signal.addEventListener('abort', () => broker.cancelStart());
     if (signal.aborted) broker.cancelStart();
-    await broker.start(untilCaughtUp(quorum, signal)).catch((error: unknown) => {
+    const caughtUp = untilCaughtUp(quorum, signal).then(() =>
+      requireMigrated(this.#migratedDirs, quorum.metadata.image),
+    );
+    await broker.start(caughtUp).catch((error: unknown) => {
       this.#logFatal(brokerSource, '[BrokerServer', error);
       const message = `[BrokerServer id=${nodeId}] Fatal error during broker startup. Prepare to shutdown`;
       this.#ports.logger.log('ERROR', brokerSource, message, error);

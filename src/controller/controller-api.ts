@@ -13,6 +13,7 @@ import {
   requireOneBatch,
 } from './controller-context.ts';
 import { updateFeatures } from './features/update-features.ts';
+import { refuseInPreMigration } from './features/zk-migration.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
 import { assignReplicasToDirs } from './partitions/assign-replicas.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
@@ -28,12 +29,24 @@ import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
 
-/** Returns this node's controller as a `Controller`. Each request is one decision. */
-export function controllerApi(controller: QuorumController): Controller {
-  const decided =
+/** Returns this node's controller as a `Controller`. Each request is one decision. Responses wait for `afterCommit`. */
+export function controllerApi(
+  controller: QuorumController,
+  afterCommit?: () => Promise<void>,
+): Controller {
+  const inAnyState =
     <Q, R>(decide: (ctx: ControllerContext, request: Q) => ControllerResult<R>) =>
-    (request: Q): Promise<R> =>
-      controller.decide((ctx) => decide(ctx, request));
+    (request: Q): Promise<R> => {
+      const committed = controller.decide((ctx) => decide(ctx, request));
+      return afterCommit === undefined
+        ? committed
+        : committed.then(afterCommit).then(() => committed);
+    };
+  const decided = <Q, R>(decide: (ctx: ControllerContext, request: Q) => ControllerResult<R>) =>
+    inAnyState((ctx: ControllerContext, request: Q) => {
+      refuseInPreMigration(ctx.image);
+      return decide(ctx, request);
+    });
   const requested = <Q, R>(decide: (ctx: ControllerContext, request: Q) => ControllerResult<R>) =>
     decided((ctx: ControllerContext, request: Q) => bounded(decide(ctx, request)));
   return {
@@ -56,11 +69,11 @@ export function controllerApi(controller: QuorumController): Controller {
     deleteAcls: requested(deleteAcls),
     alterPartition: decided(alterPartition),
     updateFeatures: decided(updateFeatures),
-    registerBroker: decided(registerBroker),
+    registerBroker: inAnyState(registerBroker),
     heartbeat: (request) => controller.heartbeat(request),
     unregisterBroker: decided(unregisterBroker),
     allocateProducerIds: decided(allocateProducerIds),
-    registerController: decided(registerController),
+    registerController: inAnyState(registerController),
     assignReplicasToDirs: decided(assignReplicasToDirs),
     get activeControllerId() {
       return controller.activeControllerId;

@@ -36,6 +36,8 @@ export interface ControllerSettings {
   readonly sessionTimeoutMs: number;
   /** Set in ZooKeeper mode: the brokers in `/brokers/ids`. Then they are alive, whatever their heartbeats say. */
   readonly zkBrokerIds?: Pick<ReadonlySet<number>, 'has'>;
+  /** `zookeeper.metadata.migration.enable` of a KRaft controller. */
+  readonly isZkMigrationEnabled?: boolean;
 }
 
 /** Result of a decision: records for one batch, and the response to send after their commit. */

@@ -250,5 +250,5 @@ test('a feature stays as it is while a voter has not said what it supports, or a
   expect(await ask()).toBeNull();
   const features = [{ name: 'metadata.version', minSupportedVersion: 20, maxSupportedVersion: 20 }];
   await controller.registerBroker({ ...registrationOf(3, INCARNATION_2), features });
-  expect(await ask()).toContain('Broker 3 only supports versions 20-20');
+  expect(await ask()).toContain('Broker 3 only supports versions 20');
 });

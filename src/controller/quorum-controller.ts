@@ -23,7 +23,8 @@ import {
   RECORDS_PER_BATCH_MAX,
 } from './controller-context.ts';
 import { ControllerTasks, type ControllerTasksOptions } from './controller-tasks.ts';
-import { activationRecords } from './features/bootstrap.ts';
+import { activationOf } from './features/bootstrap.ts';
+import { ActivationError, refuseInPreMigration } from './features/zk-migration.ts';
 import { MetadataDelta } from './image/metadata-delta.ts';
 import type { MetadataImage } from './image/metadata-image.ts';
 import { MetadataLoader, type MetadataLoaderOptions } from './image/metadata-loader.ts';
@@ -119,6 +120,7 @@ export class QuorumController implements Disposable {
   /** Handles BrokerHeartbeat and extends the broker's session. */
   heartbeat(request: BrokerHeartbeatRequest): Promise<BrokerHeartbeatResponse> {
     return this.decide((ctx) => {
+      refuseInPreMigration(ctx.image);
       const result = brokerHeartbeat(ctx, request);
       noteHeartbeat(ctx, request, result);
       return result;
@@ -246,7 +248,13 @@ export class QuorumController implements Disposable {
     this.#working = this.image;
     const nowMs = this.#options.clock.monotonicMs();
     for (const id of this.#working.brokers.keys()) this.#sessions.register(id, nowMs);
-    const records = activationRecords(this.#working, this.#options.bootstrap);
+    const { bootstrap, settings } = this.#options;
+    const { records, message } = activationOf(
+      this.#working,
+      bootstrap,
+      settings.isZkMigrationEnabled,
+    );
+    if (message !== undefined) this.#log('WARN', `Performing controller activation. ${message}`);
     this.#append(records, nobody);
     this.#tasks.start();
   }
@@ -265,13 +273,17 @@ export class QuorumController implements Disposable {
     try {
       action();
     } catch (error) {
-      this.#log('FATAL', 'The metadata log cannot be replayed.', error);
+      const problem =
+        error instanceof ActivationError
+          ? 'Encountered fatal fault: exception while completing controller activation'
+          : 'The metadata log cannot be replayed.';
+      this.#log('FATAL', problem, error);
       this.#renounce('The controller has failed.');
       this.#options.onFault(error);
     }
   }
 
-  #log(level: 'INFO' | 'FATAL', message: string, error?: unknown): void {
+  #log(level: 'INFO' | 'WARN' | 'FATAL', message: string, error?: unknown): void {
     const { logger, settings } = this.#options;
     const prefix = `[QuorumController id=${settings.nodeId}]`;
     logger.log(

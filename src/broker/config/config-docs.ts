@@ -64,8 +64,11 @@ const brokerTexts: Readonly<Record<string, string>> = {
   'broker.id': 'Id of a broker in ZooKeeper mode, and former name of node.id.',
   'broker.id.generation.enable': 'Whether a broker without broker.id gets one from ZooKeeper.',
   'reserved.broker.max.id': 'Ids that ZooKeeper assigns begin after this number.',
+  'inter.broker.protocol.version': 'The metadata.version with which a broker migrates to KRaft.',
   'zookeeper.connect': 'Addresses of the ZooKeeper servers, optionally followed by a path.',
   'zookeeper.connection.timeout.ms': 'How long a starting broker waits for ZooKeeper.',
+  'zookeeper.metadata.migration.enable':
+    'Whether this node takes part in a migration from ZooKeeper to KRaft.',
   'zookeeper.session.timeout.ms': 'How long a broker may be silent before its znodes are deleted.',
   'broker.rack': 'Rack or zone of the broker. Replicas are spread over racks.',
   'broker.session.timeout.ms':

@@ -11,6 +11,7 @@ import {
   parseEndPoints,
   parseSecurityProtocolMap,
 } from './listener-config.ts';
+import { checkMigration } from './migration-checks.ts';
 import { parseBootstrapServers, parseQuorumVoters, type QuorumVoter } from './quorum-voters.ts';
 import { checkRoles } from './role-checks.ts';
 
@@ -80,8 +81,14 @@ export class KafkaConfig {
         endPoint,
     );
     this.interBrokerListenerName = this.#parseInterBrokerListener(this.protocols);
+    if (this.isMigrating) checkMigration(this);
     checkRoles(this);
     checkGroups(this);
+  }
+
+  /** Whether this node takes part in a migration from ZooKeeper to KRaft (KIP-866). */
+  get isMigrating(): boolean {
+    return this.boolean('zookeeper.metadata.migration.enable');
   }
 
   /** Whether consumers may use the protocol of KIP-848. */

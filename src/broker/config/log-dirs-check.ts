@@ -1,4 +1,6 @@
 import type { FileSystem } from '../../base/file-system.ts';
+import { zkMigrationStates } from '../../controller/features/zk-migration.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import {
   type MetaProperties,
   metaPropertiesName,
@@ -15,6 +17,8 @@ export interface CheckedLogDirs {
   readonly clusterId: string;
   /** Log directory → directory id (KIP-858). An unreadable directory has no entry. */
   readonly directoryIds: ReadonlyMap<string, string>;
+  /** The directories that a broker in ZooKeeper mode has created. */
+  readonly zkLogDirs: readonly string[];
 }
 
 /**
@@ -25,7 +29,7 @@ export async function checkLogDirs(
   files: FileSystem,
   logDirs: readonly string[],
   nodeId: number,
-  version: 0 | 1 = 1,
+  versions: readonly number[] = [1],
 ): Promise<CheckedLogDirs> {
   const found = new Map<string, MetaProperties>();
   for (const logDir of logDirs) {
@@ -43,9 +47,9 @@ export async function checkLogDirs(
   const clusterId = first.clusterId ?? '';
   for (const [logDir, properties] of found) {
     const path = `${logDir}/${metaPropertiesName}`;
-    if (properties.version !== version) {
+    if (!versions.includes(properties.version)) {
       throw new LogDirsError(
-        `Found unexpected version in ${path}. Brokers in ZooKeeper mode and KRaft nodes cannot use the same log directory. Set log.dirs to another one.`,
+        `Found unexpected version in ${path}. A log directory changes between ZooKeeper mode and KRaft only in a migration, and only with process.roles=broker. Set log.dirs to another one.`,
       );
     }
     if (properties.nodeId !== nodeId) {
@@ -60,5 +64,18 @@ export async function checkLogDirs(
     }
   }
   const ids = [...found].map(([logDir, { directoryId }]) => [logDir, directoryId ?? ''] as const);
-  return { clusterId, directoryIds: new Map(ids) };
+  const zkLogDirs = logDirs.filter((logDir) => found.get(logDir)?.version === 0);
+  return { clusterId, directoryIds: new Map(ids), zkLogDirs };
+}
+
+/** Throws LogDirsError if KRaft does not know the partitions from ZooKeeper mode. The broker would set them all aside. */
+export function requireMigrated(
+  zkLogDirs: readonly string[],
+  { features, zkMigrationState }: MetadataImage,
+): void {
+  if (zkLogDirs.length === 0 || features.size === 0 || zkMigrationState !== zkMigrationStates.NONE)
+    return;
+  throw new LogDirsError(
+    `${zkLogDirs[0]} belongs to a cluster in ZooKeeper mode, and this KRaft quorum has not migrated its metadata. Format the controllers again and start them with zookeeper.metadata.migration.enable=true.`,
+  );
 }

@@ -6,6 +6,7 @@ import { type QuorumVoter, voterSetText } from './quorum-voters.ts';
 export interface RoleConfig {
   readonly nodeId: number;
   readonly usesZooKeeper: boolean;
+  readonly isMigrating: boolean;
   readonly isBroker: boolean;
   readonly isController: boolean;
   readonly voters: readonly QuorumVoter[];
@@ -42,7 +43,7 @@ function hasDynamicVoters({ bootstrapServers }: RoleConfig): boolean {
 
 function checkZooKeeperMode(config: RoleConfig): void {
   requireConfig(
-    config.controllerListenerNames.length === 0,
+    config.isMigrating || config.controllerListenerNames.length === 0,
     `controller.listener.names must be empty when not running in KRaft mode: [${config.controllerListenerNames.join(', ')}]`,
   );
   requireConfig(

@@ -11,10 +11,13 @@ import { topicConfigs } from '../../controller/schemas/topic-configs.ts';
 
 /** Configs that Kafka uses but this broker ignores, with the reason. */
 const unused: readonly (readonly [names: RegExp, reason: string])[] = [
-  [/^zookeeper\.metadata\.migration/, 'a cluster cannot migrate from ZooKeeper to KRaft'],
-  [/^zookeeper\.(?!connect|session)/, 'the connection to ZooKeeper has no security and no tuning'],
+  [/^zookeeper\.metadata\.migration\.min/, 'a migration writes batches of 10,000 records'],
+  [
+    /^zookeeper\.(?!connect|session|metadata)/,
+    'the connection to ZooKeeper has no security and no tuning',
+  ],
   [/^control\.plane/, 'the controller uses the inter-broker listener'],
-  [/^(inter\.broker\.protocol|log\.message\.format)\.version$/, 'metadata.version is used instead'],
+  [/^log\.message\.format\.version$/, 'metadata.version is used instead'],
   [/^(controlled\.shutdown\.(max\.)?retr|leader\.imbalance\.per)/, 'KRaft does not need it'],
   [
     /^(delegation\.token|password\.encoder|security\.providers)\b/,
@@ -90,6 +93,8 @@ export const furtherNames: readonly string[] = [
   'super.users',
 ];
 const knownNames = [...brokerConfigs.keys(), ...furtherNames];
+/** Only a migrating broker reads it, and offers it to the KRaft controller. */
+const protocolVersion = 'inter.broker.protocol.version';
 const listenerPrefix = /^listener\.name\.[^.]+\./;
 const ownOfListener = /^(ssl|sasl)\.|^connections\.max\.reauth\.ms$/;
 /** A listener's login has the mechanism in its name. */
@@ -97,7 +102,10 @@ const derivedName = /^[\w-]+\.sasl\.jaas\.config$/;
 
 /** Returns a warning for each setting that is unknown, or has no effect and differs from Kafka's default. */
 export function unusedConfigWarnings(properties: ReadonlyMap<string, string>): readonly string[] {
-  return Array.from(properties).flatMap(([name, value]) => staticWarning(name, value) ?? []);
+  const isMigrating = properties.get('zookeeper.metadata.migration.enable') === 'true';
+  return Array.from(properties)
+    .filter(([name]) => !(isMigrating && name === protocolVersion))
+    .flatMap(([name, value]) => staticWarning(name, value) ?? []);
 }
 
 function staticWarning(fullName: string, value: string): string | undefined {
@@ -111,7 +119,7 @@ function staticWarning(fullName: string, value: string): string | undefined {
   }
   const isMisplaced = prefix !== '' && !ownOfListener.test(name);
   const reason =
-    reasonUnused(name) ?? (isMisplaced ? 'all listeners share this setting' : undefined);
+    (name === protocolVersion ? 'metadata.version is used instead' : reasonUnused(name)) ?? (isMisplaced ? 'all listeners share this setting' : undefined);
   if (reason === undefined || brokerConfigs.get(name)?.defaultValue === value) return undefined;
   return `${fullName} has no effect: ${reason}.`;
 }

@@ -16,7 +16,7 @@ import { ZERO_UUID } from '../../protocol/uuid.ts';
 import { askedTopics } from '../metadata/asked-topics.ts';
 import { authorizedOperations } from '../metadata/authorized-operations.ts';
 import { isInternalTopic } from '../metadata/internal-topics.ts';
-import { brokerNode, brokerNodes } from '../metadata/metadata-lookup.ts';
+import { advertisedControllerId, brokerNode, brokerNodes } from '../metadata/metadata-lookup.ts';
 import type { RequestContext } from '../network/request-context.ts';
 import { route } from '../network/route.ts';
 
@@ -61,10 +61,7 @@ function handleMetadata(context: RequestContext, request: MetadataRequest): Resp
   return {
     brokers: brokerNodes(image, client.listenerName),
     clusterId: node.clusterId,
-    // Kafka 3.8 with KRaft returns any live broker here, because brokers forward admin requests to the controller.
-    controllerId: node.config.usesZooKeeper
-      ? (node.controller.activeControllerId ?? -1)
-      : node.nodeId,
+    controllerId: advertisedControllerId(node.config, node.controller.activeControllerId),
     topics: topics.map((topic) =>
       topic.name === null ? topic : { ...topic, topicAuthorizedOperations },
     ),

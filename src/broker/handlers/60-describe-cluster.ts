@@ -7,6 +7,7 @@ import {
 } from '../../protocol/schemas/60-describe-cluster.ts';
 import { authorizedOperations } from '../metadata/authorized-operations.ts';
 import {
+  advertisedControllerId,
   type BrokerNode,
   brokerNodes,
   registeredBrokerNodes,
@@ -45,10 +46,9 @@ function handleDescribeCluster(
   return {
     clusterId,
     ...(1 <= apiVersion && { endpointType }),
-    controllerId:
-      isControllerListener || node.config.usesZooKeeper
-        ? (controller.activeControllerId ?? -1)
-        : node.nodeId,
+    controllerId: isControllerListener
+      ? (controller.activeControllerId ?? -1)
+      : advertisedControllerId(node.config, controller.activeControllerId),
     brokers: brokers.map(({ nodeId, host, port, rack, isFenced = false }) => ({
       brokerId: nodeId,
       host,

@@ -3,6 +3,8 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { Logger, LogLevel } from '../../base/logger.ts';
 import { type Scheduler, sleep } from '../../base/scheduler.ts';
 import { type Controller, ControllerError } from '../../controller/controller.ts';
+import { isDirectoryAssignmentSupported } from '../../controller/features/metadata-version.ts';
+import { metadataVersionOf } from '../../controller/image/metadata-image.ts';
 import { errorNameOf } from '../../protocol/error-codes.ts';
 import type { BrokerRegistrationRequest } from '../../protocol/schemas/62-broker-registration.ts';
 import type { BrokerHeartbeatResponse } from '../../protocol/schemas/63-broker-heartbeat.ts';
@@ -63,8 +65,9 @@ export class BrokerLifecycle implements Disposable {
     const timeout = new Promise<boolean>((resolve) => {
       timer = scheduler.after(registrationTimeoutMs, () => resolve(true));
     });
-    const isLate = await Promise.race([caughtUp.then(() => false), timeout]);
-    timer?.dispose();
+    const isLate = await Promise.race([caughtUp.then(() => false), timeout]).finally(() =>
+      timer?.dispose(),
+    );
     if (isLate && !this.#isEnding) throw this.#giveUp();
   }
 
@@ -75,12 +78,12 @@ export class BrokerLifecycle implements Disposable {
     this.#log(
       `Incarnation ${registration.incarnationId} of broker ${registration.brokerId} in cluster ${registration.clusterId} is now STARTING.`,
     );
-    await this.#register(registration);
+    await this.register(registration);
     this.#log('The broker has caught up. Transitioning from STARTING to RECOVERY.');
     await this.#unfence();
     if (this.#isEnding) return;
     this.#log('The broker has been unfenced. Transitioning from RECOVERY to RUNNING.');
-    this.#schedule();
+    this.#schedule(registration);
   }
 
   /**
@@ -139,7 +142,8 @@ export class BrokerLifecycle implements Disposable {
     return this.#ending.signal.aborted;
   }
 
-  async #register(registration: BrokerRegistrationRequest): Promise<void> {
+  /** Repeats the registration until it succeeds, or until `stop`. Rejects with StartupError. */
+  async register(registration: BrokerRegistrationRequest): Promise<void> {
     const { clock, scheduler, registrationTimeoutMs } = this.#options;
     const deadlineMs = clock.monotonicMs() + registrationTimeoutMs;
     for (let retryMs = retryMsMin; !this.#isEnding; retryMs = this.#longer(retryMs)) {
@@ -221,13 +225,29 @@ export class BrokerLifecycle implements Disposable {
     }
   }
 
-  #schedule(): void {
+  #schedule(registration: BrokerRegistrationRequest): void {
     if (this.#isEnding) return;
     const { scheduler, heartbeatIntervalMs } = this.#options;
     this.#timer = scheduler.after(heartbeatIntervalMs, () => {
-      const again = () => this.#schedule();
-      this.#tryHeartbeat(false).then(again, again);
+      const again = () => this.#schedule(registration);
+      const beat = () => this.#tryHeartbeat(false);
+      const sent = this.#mustRegisterAgain(registration)
+        ? this.#tryRegister(registration).then(beat)
+        : beat();
+      sent.then(again, again);
     });
+  }
+
+  /**
+   * Returns true after an upgrade to a `metadata.version` that stores log directories (KIP-858), because the controller
+   * has dropped them from the first registration. Stays true if the response to the second one was lost.
+   */
+  #mustRegisterAgain({ incarnationId, logDirs }: BrokerRegistrationRequest): boolean {
+    const { image } = this.#options.controller;
+    const stored = image.brokers.get(this.#brokerId);
+    if (stored?.incarnationId !== incarnationId || logDirs.length === 0) return false;
+    if (stored.brokerEpoch !== this.#brokerEpoch) return this.#brokerEpoch < stored.brokerEpoch;
+    return stored.logDirs.length === 0 && isDirectoryAssignmentSupported(metadataVersionOf(image));
   }
 
   #log(message: string, level: LogLevel = 'INFO'): void {

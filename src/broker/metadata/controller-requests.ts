@@ -25,6 +25,8 @@ export function openControllerRequests(
   const sessionTimeoutMs = config.number('broker.session.timeout.ms');
   const requestTimeoutMs = config.number('request.timeout.ms');
   const security = peerSecurityOf(config, config.usesZooKeeper ? 'broker' : 'controller');
+  const kraftSecurity = config.isMigrating ? peerSecurityOf(config, 'controller') : security;
+  const inControl = () => quorum.successor ?? quorum;
   const user = security.sasl?.username;
   const self = originOf(
     `forwarding-${nodeId}`,
@@ -34,10 +36,11 @@ export function openControllerRequests(
     new ControllerChannel(ports, {
       nodeId,
       clientId: `${name}-${nodeId}`,
-      leader: () => quorum.log.leaderAndEpoch,
-      addressOf: (id) => quorum.addressOf(id),
+      leader: () => inControl().log.leaderAndEpoch,
+      addressOf: (id) => inControl().addressOf(id),
       requestTimeoutMs: timeoutMs,
-      security,
+      securityOf: (id) =>
+        config.voters.some((voter) => voter.nodeId === id) ? kraftSecurity : security,
     });
   const channels = {
     heartbeats: channel('heartbeat', sessionTimeoutMs),
@@ -48,7 +51,7 @@ export function openControllerRequests(
     self,
     local: quorum.controller,
     metadata: quorum.metadata,
-    leaderId: () => quorum.log.leaderAndEpoch.leaderId,
+    leaderId: () => inControl().log.leaderAndEpoch.leaderId,
     channels,
     sessionTimeoutMs,
     requestTimeoutMs,

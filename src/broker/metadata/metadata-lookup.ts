@@ -3,6 +3,7 @@ import {
   type MetadataImage,
   topicByName,
 } from '../../controller/image/metadata-image.ts';
+import type { KafkaConfig } from '../config/kafka-config.ts';
 
 /** A broker's address on one listener. */
 export interface BrokerNode {
@@ -60,4 +61,16 @@ export function brokerNodes(image: MetadataImage, listenerName: string): readonl
 
 export function hasPartition(image: MetadataImage, topic: string, partition: number): boolean {
   return topicByName(image, topic)?.partitions[partition] !== undefined;
+}
+
+/**
+ * Returns the controller that a broker names to clients. They cannot reach a KRaft controller, so Kafka names any live
+ * broker, which forwards their requests.
+ */
+export function advertisedControllerId(
+  { nodeId, usesZooKeeper, isMigrating, voters }: KafkaConfig,
+  activeControllerId = -1,
+): number {
+  const hasMigrated = isMigrating && voters.some((voter) => voter.nodeId === activeControllerId);
+  return usesZooKeeper && !hasMigrated ? activeControllerId : nodeId;
 }

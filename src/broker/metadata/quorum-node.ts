@@ -32,6 +32,10 @@ export interface QuorumNode {
   readonly metadata: Pick<MetadataLoader, 'image' | 'onImage'>;
   /** This node's own controller, active or not. Undefined on a node that is only a broker. */
   readonly controller: Controller | undefined;
+  /** On a broker in ZooKeeper mode: the KRaft quorum, while it controls the cluster in a migration. */
+  readonly successor?: QuorumNode | undefined;
+  /** On a migrating KRaft controller: returns the number of records that ZooKeeper does not have yet. */
+  zkWriteBehindLag?(): number;
   /** Joins the quorum. Rejects with QuorumStateError, StartupError or FileError. */
   start(signal: AbortSignal): Promise<void>;
   close(): Promise<void>;
@@ -60,6 +64,7 @@ export async function openQuorumNode(
     ...common,
     settings: {
       ...common.settings,
+      isZkMigrationEnabled: config.isMigrating,
       get voterIds() {
         return raft.quorum.voterSet.map(({ id }) => id);
       },

@@ -6,6 +6,7 @@ import { newUuid } from '../../protocol/uuid.ts';
 import type { VoterEndpoint } from '../../raft/voters/voter-set.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { EndPoint } from '../config/listener-config.ts';
+import { protocolLevelOf } from '../config/migration-checks.ts';
 
 export interface BrokerIdentity {
   readonly clusterId: string;
@@ -24,14 +25,18 @@ export function registrationOf(
   random: Random,
   { clusterId, directoryIds, previousBrokerEpoch, addresses }: BrokerIdentity,
 ): BrokerRegistrationRequest {
+  const isMigratingZkBroker = config.usesZooKeeper && config.isMigrating;
+  const level = protocolLevelOf(config);
   return {
     brokerId: config.nodeId,
     clusterId,
     incarnationId: newUuid(random),
     listeners: listenersOf(config.advertisedListeners, addresses),
-    features: supportedFeatures(),
+    features: supportedFeatures(
+      isMigratingZkBroker ? { min: level, max: level } : metadataVersions,
+    ),
     rack: config.optional('broker.rack'),
-    isMigratingZkBroker: false,
+    isMigratingZkBroker,
     logDirs: directoryIds.filter((id) => id !== ''),
     previousBrokerEpoch,
   };
@@ -41,22 +46,22 @@ export function registrationOf(
  * Returns the request with which this controller registers (KIP-919). `endpoints` are also sent to the other voters.
  */
 export function controllerRegistrationOf(
-  controllerId: number,
+  config: KafkaConfig,
   random: Random,
   endpoints: readonly VoterEndpoint[],
   addresses: ReadonlyMap<string, SocketAddress>,
 ): ControllerRegistrationRequest {
   return {
-    controllerId,
+    controllerId: config.nodeId,
     incarnationId: newUuid(random),
-    zkMigrationReady: false,
+    zkMigrationReady: config.isMigrating,
     listeners: endpoints.map(({ name, host, port }) => ({
       name,
       host,
       port: port === 0 ? (addresses.get(name)?.port ?? 0) : port,
       securityProtocol: 0,
     })),
-    features: supportedFeatures(),
+    features: supportedFeatures(metadataVersions),
   };
 }
 
@@ -72,7 +77,10 @@ function listenersOf(
   }));
 }
 
-function supportedFeatures(): BrokerRegistrationRequest['features'] {
-  const { min: minSupportedVersion, max: maxSupportedVersion } = metadataVersions;
+function supportedFeatures(range: {
+  readonly min: number;
+  readonly max: number;
+}): BrokerRegistrationRequest['features'] {
+  const { min: minSupportedVersion, max: maxSupportedVersion } = range;
   return [{ name: 'metadata.version', minSupportedVersion, maxSupportedVersion }];
 }

@@ -1,3 +1,7 @@
+import {
+  migratingZkBrokerCount,
+  zkMigrationStates,
+} from '../../controller/features/zk-migration.ts';
 import type { MetadataImage } from '../../controller/image/metadata-image.ts';
 import type { Metric, MetricSample } from '../../http/prometheus-text.ts';
 import { RaftClient } from '../../raft/driver/raft-client.ts';
@@ -162,7 +166,11 @@ function requestMetrics(metrics: RequestMetrics, nowMs: number): readonly Metric
   ];
 }
 
-function controllerMetrics({ log, metadata: { image } }: QuorumNode): readonly Metric[] {
+function controllerMetrics({
+  log,
+  metadata: { image },
+  zkWriteBehindLag,
+}: QuorumNode): readonly Metric[] {
   const { nodeId, leaderAndEpoch } = log;
   const partitions = [...image.topics.byName.values()].flatMap((topic) => topic.partitions);
   const gauges = {
@@ -175,6 +183,9 @@ function controllerMetrics({ log, metadata: { image } }: QuorumNode): readonly M
     ).length,
     ActiveBrokerCount: brokersOf(image, false),
     FencedBrokerCount: brokersOf(image, true),
+    ZkMigrationState: log instanceof RaftClient ? image.zkMigrationState : zkMigrationStates.ZK,
+    ...(log instanceof RaftClient && { MigratingZkBrokerCount: migratingZkBrokerCount(image) }),
+    ...(zkWriteBehindLag && { ZkWriteBehindLag: zkWriteBehindLag() }),
   };
   return Object.entries(gauges).map(([name, value]) =>
     ofBean(`kafka.controller:type=KafkaController,name=${name}`, 'gauge', one(value)),

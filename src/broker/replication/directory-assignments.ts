@@ -18,6 +18,8 @@ export interface DirectoryAssignmentsOptions {
   readonly directoryIds: ReadonlyMap<string, string>;
   /** True if the broker has started without a log directory, whose id it therefore does not know. */
   readonly hasUnreadableDir?: boolean;
+  /** Returns false while `metadata.version` is too old. The assignments then wait for the upgrade. */
+  readonly isSupported?: () => boolean;
 }
 
 const retryMs = 500;
@@ -91,8 +93,12 @@ export class DirectoryAssignments implements Disposable {
       this.#isSending = false;
       return;
     }
+    const { controller, scheduler, isSupported } = this.#options;
+    if (isSupported?.() === false) {
+      this.#timer = scheduler.after(retryMs, () => this.#send());
+      return;
+    }
     const sent = [...this.#pending].slice(0, replicasPerRequestMax);
-    const { controller, scheduler } = this.#options;
     const retry = (reason: string) => {
       this.#log(`AssignReplicasToDirs failed: ${reason}`);
       if (this.#isDisposed) return;
@@ -109,12 +115,7 @@ export class DirectoryAssignments implements Disposable {
         }
         this.#send();
       },
-      (error: unknown) => {
-        const reason = error instanceof ControllerError ? error.errorCode : `${error}`;
-        // The cluster's metadata.version does not support KIP-858.
-        if (reason === 'UNSUPPORTED_VERSION') this.#pending.clear();
-        retry(reason);
-      },
+      (error: unknown) => retry(error instanceof ControllerError ? error.errorCode : `${error}`),
     );
   }
 

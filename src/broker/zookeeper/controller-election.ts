@@ -1,8 +1,9 @@
-import { controllerIdOf } from '../../zookeeper/client/kafka-znodes.ts';
+import { controllerIdOf, jsonField } from '../../zookeeper/client/kafka-znodes.ts';
 import {
   creation,
   deletion,
   ensurePath,
+  readZnode,
   transact,
   update,
   watchZnode,
@@ -21,6 +22,8 @@ export interface Election {
   readonly epoch: number;
   /** The version of `/controller_epoch`. Each write of the controller checks it. */
   readonly epochVersion: number;
+  /** True if a KRaft controller has taken over in a migration. */
+  readonly isKRaft?: boolean;
 }
 
 /**
@@ -30,7 +33,7 @@ export interface Election {
 export async function elect(zk: ZkSession, brokerId: number, nowMs: number): Promise<Election> {
   const controller = await watchZnode(zk, controllerPath);
   const stored = await watchZnode(zk, epochPath);
-  const epoch = Number(/^\d{1,9}$/.exec(stored?.text ?? '') ?? 0);
+  const epoch = epochOf(stored?.text);
   const vacant = { leaderId: undefined, epoch, epochVersion: stored?.stat.version ?? 0 };
   if (stored === undefined) {
     await ensurePath(zk, epochPath, '0');
@@ -44,12 +47,22 @@ export async function elect(zk: ZkSession, brokerId: number, nowMs: number): Pro
     return vacant;
   }
   const leaderId = controllerIdOf(controller.text);
+  if (0 < Number(jsonField(controller.text, 'kraftControllerEpoch')) && leaderId !== brokerId)
+    return { ...vacant, leaderId, isKRaft: true };
   // The znode of an earlier session of this broker does not make it the controller.
   if (controller.stat.ephemeralOwner !== zk.sessionId)
     return leaderId === brokerId ? vacant : { ...vacant, leaderId };
   if (leaderId === brokerId && controller.stat.czxid === stored.stat.mzxid)
     return { ...vacant, leaderId };
+  // Another controller may have taken over between the two reads.
+  if ((await readZnode(zk, controllerPath))?.stat.czxid !== controller.stat.czxid) return vacant;
   // A client has changed one of the two znodes by hand. Start a new election.
-  await zk.call(deletion(controllerPath)).catch(ignoring('NoNode'));
+  const fence = { op: 'check', path: epochPath, version: vacant.epochVersion } as const;
+  await transact(zk, [fence, deletion(controllerPath)]).catch(ignoring('NoNode', 'BadVersion'));
   return vacant;
+}
+
+/** Parses `/controller_epoch`. Returns 0 for an invalid text. */
+export function epochOf(text = ''): number {
+  return Number(/^\d{1,9}$/.exec(text) ?? 0);
 }

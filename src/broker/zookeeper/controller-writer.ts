@@ -24,6 +24,10 @@ export class ControllerWriter {
     this.#election = election;
   }
 
+  get epoch(): number {
+    return this.#election.epoch;
+  }
+
   /**
    * Stores a batch, and Kafka's znodes in the same multi. Stores only the batch if both together are too large, or if
    * a client has changed the znodes. `repair` then writes them.
@@ -34,11 +38,11 @@ export class ControllerWriter {
     const stored = batchCreation(batch);
     const all = mirror && [stored, ...mirror.apply(before, batch.values)];
     if (all !== undefined && sizeOf(all) <= MULTI_BYTES_MAX) {
-      await this.#write(all);
+      await this.write(all);
       this.#mirror = mirror;
     } else {
       // The batch exists if the reply to an earlier attempt was lost. No other broker passes the check.
-      await this.#write([stored]).catch(ignoring('NodeExists'));
+      await this.write([stored]).catch(ignoring('NodeExists'));
     }
   }
 
@@ -60,16 +64,16 @@ export class ControllerWriter {
     let bytes = 0;
     for (const part of parts) {
       if (MULTI_BYTES_MAX < bytes + sizeOf([part])) {
-        await this.#write(multi.splice(0));
+        await this.write(multi.splice(0));
         bytes = 0;
       }
       multi.push(part);
       bytes += sizeOf([part]);
     }
-    await this.#write(multi);
+    await this.write(multi);
   }
 
-  async #write(parts: readonly PartRequest[]): Promise<void> {
+  async write(parts: readonly PartRequest[]): Promise<void> {
     if (parts.length === 0) return;
     const fence = { op: 'check', path: epochPath, version: this.#election.epochVersion } as const;
     await transact(this.#client, [fence, ...parts]);

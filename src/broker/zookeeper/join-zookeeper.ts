@@ -4,6 +4,7 @@ import { readMetaProperties, writeMetaProperties } from '../../storage/meta-prop
 import { parseConnectString } from '../../zookeeper/client/connect-string.ts';
 import { jsonField } from '../../zookeeper/client/kafka-znodes.ts';
 import { ensurePath, readZnode, update } from '../../zookeeper/client/znodes.ts';
+import type { ZooKeeperClientOptions } from '../../zookeeper/client/zookeeper-client.ts';
 import { ConfigException } from '../config/config-exception.ts';
 import { KafkaConfig } from '../config/kafka-config.ts';
 import { type CheckedLogDirs, checkLogDirs, LogDirsError } from '../config/log-dirs-check.ts';
@@ -20,7 +21,7 @@ export interface JoinedZooKeeper extends CheckedLogDirs {
 }
 
 const source = 'kafka.server.KafkaServer';
-const clusterIdPath = '/cluster/id';
+export const clusterIdPath = '/cluster/id';
 
 /**
  * Connects to ZooKeeper, gets the ids of cluster and broker, and writes them to new log directories. This takes the
@@ -31,23 +32,21 @@ export async function joinZooKeeper(
   config: KafkaConfig,
   signal: AbortSignal,
 ): Promise<JoinedZooKeeper> {
-  const text = config.string('zookeeper.connect');
-  const connect = parseConnectString(text);
-  if (connect === undefined) {
-    throw new ConfigException(
-      `Invalid value ${text} for configuration zookeeper.connect: expected host:port[,host:port][/path]`,
-    );
-  }
-  ports.logger.log('INFO', source, `Connecting to zookeeper on ${text}`);
-  const sessionTimeoutMs = config.number('zookeeper.session.timeout.ms');
+  const options = sessionOptionsOf(config);
+  const { chroot, sessionTimeoutMs } = options;
+  ports.logger.log(
+    'INFO',
+    source,
+    `Connecting to zookeeper on ${config.string('zookeeper.connect')}`,
+  );
   const timeoutMs = Number(config.optional('zookeeper.connection.timeout.ms') ?? sessionTimeoutMs);
-  if (connect.chroot !== '') {
-    const root = new ZkSession(ports, { ...connect, chroot: '', sessionTimeoutMs });
-    const create = () => ensurePath(root, connect.chroot).then(() => true);
+  if (chroot !== '') {
+    const root = new ZkSession(ports, { ...options, chroot: '' });
+    const create = () => ensurePath(root, chroot).then(() => true);
     if (!(await root.retry(create, timeoutMs, signal).finally(() => root.close())))
       throw connectionTimeout();
   }
-  const zk = new ZkSession(ports, { ...connect, sessionTimeoutMs });
+  const zk = new ZkSession(ports, options);
   try {
     const joined = await zk.retry(() => identify(ports, config, zk), timeoutMs, signal);
     if (joined === undefined) throw connectionTimeout();
@@ -56,6 +55,18 @@ export async function joinZooKeeper(
     await zk.close();
     throw error;
   }
+}
+
+/** Throws ConfigException. */
+export function sessionOptionsOf(config: KafkaConfig): ZooKeeperClientOptions {
+  const text = config.string('zookeeper.connect');
+  const connect = parseConnectString(text);
+  if (connect === undefined) {
+    throw new ConfigException(
+      `Invalid value ${text} for configuration zookeeper.connect: expected host:port[,host:port][/path]`,
+    );
+  }
+  return { ...connect, sessionTimeoutMs: config.number('zookeeper.session.timeout.ms') };
 }
 
 export function connectionTimeout(): StartupError {
@@ -88,9 +99,16 @@ async function identify(
     await files.flushDirectory(directoryName(logDir));
   }
   const ids = { 'broker.id': `${nodeId}`, 'node.id': `${nodeId}` };
-  const checked = await checkLogDirs(files, config.logDirs, nodeId, 0);
+  const checked = await checkLogDirs(
+    files,
+    config.logDirs,
+    nodeId,
+    config.isMigrating ? [0, 1] : [0],
+  );
   return {
     ...checked,
+    // ZooKeeper mode does not use the ids that a directory may have from a reverted migration.
+    directoryIds: new Map(config.logDirs.map((logDir) => [logDir, ''])),
     zk,
     config: KafkaConfig.of({ ...Object.fromEntries(config.properties), ...ids }),
   };

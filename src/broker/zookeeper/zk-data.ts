@@ -51,12 +51,12 @@ export function brokerText(config: KafkaConfig, nowMs: number): string {
   });
 }
 
-export function controllerText(brokerid: number, nowMs: number): string {
+export function controllerText(brokerid: number, nowMs: number, kraftControllerEpoch = -1): string {
   return JSON.stringify({
     version: 2,
     brokerid,
     timestamp: nowMs.toFixed(),
-    kraftControllerEpoch: -1,
+    kraftControllerEpoch,
   });
 }
 

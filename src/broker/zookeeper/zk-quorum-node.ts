@@ -18,6 +18,7 @@ import { BrokerRegistry } from './broker-registry.ts';
 import { connectionTimeout } from './join-zookeeper.ts';
 import { changesPath } from './zk-data.ts';
 import type { ZkSession } from './zk-session.ts';
+import { SNAPSHOT_BYTES_MAX } from './znode-log.ts';
 import { ZnodeQuorum } from './znode-quorum.ts';
 
 /**
@@ -25,8 +26,6 @@ import { ZnodeQuorum } from './znode-quorum.ts';
  * smaller ISR starts a new leader epoch.
  */
 const metadataVersion = { name: 'metadata.version', featureLevel: 11 };
-/** Keeps the list of batches short. Every broker reads that list after each change. */
-const SNAPSHOT_BYTES_MAX = 16 * 1024;
 
 /** The metadata of a broker in ZooKeeper mode. Every broker has a controller, and ZooKeeper elects the active one. */
 export class ZkQuorumNode implements QuorumNode {
@@ -118,6 +117,11 @@ export class ZkQuorumNode implements QuorumNode {
   }
 
   async #administer(): Promise<void> {
+    if (this.log.leaderAndEpoch.isKRaft && !this.#config.isMigrating) {
+      const problem =
+        '/controller names a KRaft controller, which this broker cannot reach without zookeeper.metadata.migration.enable=true. To revert the migration, stop the KRaft controllers and delete /controller and /migration.';
+      this.#ports.logger.log('ERROR', 'kafka.controller.KafkaController', problem);
+    }
     if (!this.metadata.isActive) return;
     await executeAdminZnodes(this.#zk, this.controller);
     await purgeNotifications(this.#zk, this.#ports.clock.nowMs());

@@ -23,6 +23,8 @@ export const snapshotPath = `${ownRoot}/snapshot`;
 
 /** Limit for the content of one multi. It leaves room for headers within `jute.maxbuffer`. */
 export const MULTI_BYTES_MAX = 1_000_000;
+/** Keeps the list of batches short. Every broker reads that list after each change. */
+export const SNAPSHOT_BYTES_MAX = 16 * 1024;
 
 const values = vector(bytes);
 const storedBatch = record({

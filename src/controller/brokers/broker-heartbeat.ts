@@ -121,8 +121,9 @@ function afterFenced(
 ): BrokerControlState {
   if (wantShutDown) return 'shutdown-now';
   if (settings.zkBrokerIds?.has(broker.brokerId) === false) return 'fenced';
-  // Clients may use the broker only after it has read its own registration.
-  const isCaughtUp = broker.brokerEpoch <= currentMetadataOffset;
+  // Clients may use the broker only after it has read its own registration. During a migration, a broker in ZooKeeper
+  // mode may report the offsets of another log.
+  const isCaughtUp = broker.isMigratingZkBroker || broker.brokerEpoch <= currentMetadataOffset;
   return !wantFence && isCaughtUp ? 'unfenced' : 'fenced';
 }
 
@@ -143,7 +144,9 @@ function mayGo(ctx: ControllerContext, brokerId: number): boolean {
   if (leadsAny(ctx, brokerId)) return false;
   const offset = ctx.sessions.get(brokerId)?.controlledShutdownOffset ?? -1;
   const activeOffsets = [...ctx.image.brokers.keys()]
-    .filter((id) => isActiveBroker(ctx.image, id))
+    .filter(
+      (id) => isActiveBroker(ctx.image, id) && !ctx.image.brokers.get(id)?.isMigratingZkBroker,
+    )
     .map((id) => ctx.sessions.get(id)?.metadataOffset ?? -1);
   return activeOffsets.every((seen) => offset <= seen);
 }

@@ -14,6 +14,12 @@ import {
   isDirectoryAssignmentSupported,
   registerBrokerRecordVersion,
 } from '../features/metadata-version.ts';
+import {
+  isAnnouncement,
+  isMigrationInProgress,
+  isPreMigration,
+  refuseInPreMigration,
+} from '../features/zk-migration.ts';
 import { type BrokerRegistration, metadataVersionOf } from '../image/metadata-image.ts';
 import type { MetadataRecordInput } from '../image/metadata-record.ts';
 import { fenceBroker } from './broker-life-cycle.ts';
@@ -30,8 +36,14 @@ export function registerBroker(
     const errorCode = errorCodeOf(problem.errorCode);
     return { records: [], response: { throttleTimeMs: 0, errorCode, brokerEpoch: -1 } };
   }
+  if (isAnnouncement(request) && !isPreMigration(ctx.image)) {
+    return { records: [], response: { throttleTimeMs: 0, errorCode: 0, brokerEpoch: -1 } };
+  }
   const isSameProcess = existing?.incarnationId === request.incarnationId;
   const goodbye = isSameProcess ? [] : endEarlierIncarnation(ctx, existing);
+  // After a migration, the earlier epoch is an offset of another log. The new one must differ from it.
+  if (existing?.brokerEpoch === ctx.nextOffset + goodbye.length)
+    goodbye.push({ kind: 'NoOpRecord', version: 0, message: {} });
   const brokerEpoch = ctx.nextOffset + goodbye.length;
   // If the same process registers again, it keeps its state.
   const state = isSameProcess && existing !== undefined ? existing : newcomer;
@@ -75,6 +87,7 @@ function registration(
     version: registerBrokerRecordVersion(level),
     message: {
       brokerId: request.brokerId,
+      isMigratingZkBroker: request.isMigratingZkBroker,
       incarnationId: request.incarnationId,
       brokerEpoch,
       endPoints: request.listeners,
@@ -104,13 +117,28 @@ function registrationProblem(
     const message = 'Another broker is registered with that broker id.';
     return apiError('DUPLICATE_BROKER_REGISTRATION', message);
   }
-  if (request.isMigratingZkBroker) {
-    return apiError(
-      'BROKER_ID_NOT_REGISTERED',
-      'Controller does not support registering ZK brokers.',
+  return (
+    migrationProblem(ctx, request) ?? directoryProblem(ctx, request) ?? featureProblem(ctx, request)
+  );
+}
+
+/** Refuses a broker whose mode does not fit the phase of the migration (KIP-866). Throws ControllerError. */
+function migrationProblem(
+  { image, settings }: ControllerContext,
+  request: BrokerRegistrationRequest,
+): ApiError | undefined {
+  if (settings.zkBrokerIds !== undefined) return undefined;
+  const refuse = (message: string) => apiError('BROKER_ID_NOT_REGISTERED', message);
+  if (!request.isMigratingZkBroker) {
+    if (!isPreMigration(image)) return undefined;
+    return refuse(
+      'Controller is in pre-migration mode and cannot register KRaft brokers until the metadata migration is complete.',
     );
   }
-  return directoryProblem(ctx, request) ?? featureProblem(ctx, request);
+  if (!settings.isZkMigrationEnabled || !isMigrationInProgress(image))
+    return refuse('Controller does not support registering ZK brokers.');
+  if (!isAnnouncement(request)) refuseInPreMigration(image);
+  return undefined;
 }
 
 /**
@@ -128,9 +156,11 @@ function mayStillRun(ctx: ControllerContext, existing: BrokerRegistration): bool
 }
 
 function featureProblem(
-  { image }: ControllerContext,
+  { image, settings }: ControllerContext,
   request: BrokerRegistrationRequest,
 ): ApiError | undefined {
+  // The version of a migrating broker is meant for the KRaft controller.
+  if (request.isMigratingZkBroker && settings.zkBrokerIds !== undefined) return undefined;
   for (const feature of featuresOf(request)) {
     const { name, minSupportedVersion: low, maxSupportedVersion: high } = feature;
     const level = image.features.get(name) ?? (name === 'metadata.version' ? 1 : 0);
@@ -152,9 +182,10 @@ function featuresOf({ features }: BrokerRegistrationRequest) {
 
 function directoryProblem(
   { image }: ControllerContext,
-  { brokerId, logDirs }: BrokerRegistrationRequest,
+  { brokerId, logDirs, isMigratingZkBroker }: BrokerRegistrationRequest,
 ): ApiError | undefined {
-  if (!isDirectoryAssignmentSupported(metadataVersionOf(image))) return undefined;
+  if (isMigratingZkBroker || !isDirectoryAssignmentSupported(metadataVersionOf(image)))
+    return undefined;
   const refuse = (message: string) => apiError('INVALID_REGISTRATION', message);
   if (logDirs.length === 0) return refuse('No directories specified in request');
   const reserved: readonly string[] = Object.values(directoryIds);

@@ -6,6 +6,7 @@ import {
   type MetadataRecordInput,
 } from '../image/metadata-record.ts';
 import { isTransactionSupported, isZkMigrationStateSupported } from './metadata-version.ts';
+import { firstMigrationState, nextMigrationState, zkMigrationStateRecord } from './zk-migration.ts';
 
 /** Encodes `bootstrap.checkpoint` as `kafka-storage.sh format` does. */
 export function encodeBootstrapCheckpoint(metadataVersion: number, nowMs: number): Uint8Array {
@@ -26,25 +27,39 @@ export function decodeBootstrapCheckpoint(content: Uint8Array): readonly Metadat
   return decodeSnapshot({ offset: 0, epoch: 0 }, content).values.map(decodeMetadataRecord);
 }
 
-/** Returns the records that a new active controller writes first (`ActivationRecordsGenerator`). */
-export function activationRecords(
+/**
+ * Returns the records that a new active controller writes first, and a message about a migration from ZooKeeper
+ * (`ActivationRecordsGenerator`). Throws ActivationError.
+ */
+export function activationOf(
   image: MetadataImage,
   bootstrap: readonly MetadataRecordInput[],
-): readonly MetadataRecordInput[] {
+  isZkMigrationEnabled = false,
+): { readonly records: readonly MetadataRecordInput[]; readonly message: string | undefined } {
+  const records: MetadataRecordInput[] = [];
   if (image.openTransaction !== null) {
-    const reason = 'failover';
-    return [{ kind: 'AbortTransactionRecord', version: 0, message: { reason } }];
+    records.push({ kind: 'AbortTransactionRecord', version: 0, message: { reason: 'failover' } });
   }
-  return 0 < image.features.size ? [] : firstRecords(bootstrap);
+  if (image.features.size === 0) {
+    const { state, message } = firstMigrationState(
+      metadataVersionIn(bootstrap),
+      isZkMigrationEnabled,
+    );
+    return { records: [...records, ...firstRecords(bootstrap, state)], message };
+  }
+  const { state, message } = nextMigrationState(image.zkMigrationState, isZkMigrationEnabled);
+  if (state !== image.zkMigrationState) records.push(zkMigrationStateRecord(state));
+  return { records, message };
 }
 
 /** Returns the first records of a cluster. They are one transaction, so that no broker sees only some of them. */
-function firstRecords(bootstrap: readonly MetadataRecordInput[]): readonly MetadataRecordInput[] {
+function firstRecords(
+  bootstrap: readonly MetadataRecordInput[],
+  zkMigrationState: number,
+): readonly MetadataRecordInput[] {
   const level = metadataVersionIn(bootstrap);
   const records = [...bootstrap];
-  if (isZkMigrationStateSupported(level)) {
-    records.push({ kind: 'ZkMigrationStateRecord', version: 0, message: { zkMigrationState: 0 } });
-  }
+  if (isZkMigrationStateSupported(level)) records.push(zkMigrationStateRecord(zkMigrationState));
   if (!isTransactionSupported(level)) return records;
   return [
     { kind: 'BeginTransactionRecord', version: 0, message: { name: 'Bootstrap records' } },

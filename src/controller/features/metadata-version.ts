@@ -35,6 +35,12 @@ export function metadataVersionName(level: number): string | undefined {
   return levels[level - 1]?.[0];
 }
 
+/** Returns the level of `3.7-IV1`, or the last one of `3.7` or `3.7.1`. Returns 0 for a release before KRaft. */
+export function metadataVersionLevel(text: string): number {
+  const [release] = /^\d+\.\d+(?:-IV\d+)?/.exec(text) ?? [];
+  return 1 + levels.findLastIndex(([name]) => name === release || name.startsWith(`${release}-`));
+}
+
 /** Returns whether a downgrade could lose metadata. */
 export function didMetadataChange(from: number, to: number): boolean {
   return levels.slice(to, from).some(([, changed]) => changed);

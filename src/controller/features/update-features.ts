@@ -22,6 +22,7 @@ import {
   MINIMUM_METADATA_VERSION,
   metadataVersionName,
 } from './metadata-version.ts';
+import { isMigrationInProgress } from './zk-migration.ts';
 
 const metadataVersion = 'metadata.version';
 /** Kafka's `FeatureUpdate.UpgradeType`. */
@@ -94,6 +95,8 @@ function metadataVersionProblem(
   update: FeatureUpdateKey,
 ): string | undefined {
   const { maxVersionLevel: level } = update;
+  if (isMigrationInProgress(image))
+    return 'Unable to modify metadata.version while a ZK migration is in progress.';
   if (level < MINIMUM_BOOTSTRAP_VERSION) {
     return `Unable to set a metadata.version less than ${metadataVersionName(MINIMUM_BOOTSTRAP_VERSION)}`;
   }
@@ -164,5 +167,5 @@ function rangeProblem(
   if (low <= level && level <= high) return undefined;
   return high === 0
     ? `${who} does not support this feature.`
-    : `${who} only supports versions ${low}-${high}`;
+    : `${who} only supports versions ${low === high ? low : `${low}-${high}`}`;
 }

@@ -58,12 +58,22 @@ function* topicRecords(
   { name, topicId, partitions }: TopicImage,
 ): Generator<MetadataRecordInput> {
   yield { kind: 'TopicRecord', version: 0, message: { name, topicId } };
-  const version = partitionRecordVersion(metadataVersionOf(image));
   for (const [partitionId, partition] of partitions.entries()) {
-    const directories = version === 0 ? [] : partition.directories;
-    const message = { partitionId, topicId, ...withoutElr(partition), directories };
-    yield { kind: 'PartitionRecord', version, message };
+    yield partitionRecord(topicId, partitionId, partition, metadataVersionOf(image));
   }
+}
+
+/** Returns a partition's whole state, in the format of the `metadata.version` `level`. */
+export function partitionRecord(
+  topicId: string,
+  partitionId: number,
+  partition: PartitionRegistration,
+  level: number,
+): MetadataRecordInput {
+  const version = partitionRecordVersion(level);
+  const directories = version === 0 ? [] : partition.directories;
+  const message = { partitionId, topicId, ...withoutElr(partition), directories };
+  return { kind: 'PartitionRecord', version, message };
 }
 
 /** Removes the eligible leader replicas (KIP-966). Record version 1 of Kafka 3.8 has no fields for them. */
@@ -73,15 +83,17 @@ function withoutElr(partition: PartitionRegistration) {
 
 function* configRecords(image: MetadataImage): Generator<MetadataRecordInput> {
   for (const [key, overrides] of image.configs) {
-    const colon = key.indexOf(':');
-    const resource = {
-      resourceType: Number(key.slice(0, colon)),
-      resourceName: key.slice(colon + 1),
-    };
+    const resource = configResourceOf(key);
     for (const [name, value] of overrides) {
       yield { kind: 'ConfigRecord', version: 0, message: { ...resource, name, value } };
     }
   }
+}
+
+/** Splits a `configResourceKey`. */
+export function configResourceOf(key: string): { resourceType: number; resourceName: string } {
+  const colon = key.indexOf(':');
+  return { resourceType: Number(key.slice(0, colon)), resourceName: key.slice(colon + 1) };
 }
 
 function* securityRecords(image: MetadataImage): Generator<MetadataRecordInput> {

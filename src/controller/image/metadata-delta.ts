@@ -15,8 +15,8 @@ import type { MetadataRecord } from './metadata-record.ts';
 import { MetadataReplayError } from './metadata-replay-error.ts';
 import { TopicsDelta } from './topics-delta.ts';
 
-/** Limit for the records of a transaction. Kafka's own transactions are far smaller (bootstrap has 4 records). */
-const TRANSACTION_RECORDS_MAX = 100_000;
+/** Limit for the records of a transaction. Only a migration from ZooKeeper writes a large one. */
+export const TRANSACTION_RECORDS_MAX = 100_000;
 
 /**
  * Replays records on top of an image. All metadata changes go through this class, on controllers and brokers, live and

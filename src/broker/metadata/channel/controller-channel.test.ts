@@ -12,7 +12,7 @@ function channelOf(cluster: TestCluster, leaderId: () => number | undefined): Co
     leader: () => ({ leaderId: leaderId(), epoch: 1 }),
     addressOf: (id) => ({ host: `worker${id}`, port: 9093 }),
     requestTimeoutMs: 30_000,
-    security: {},
+    securityOf: () => {},
   });
   onTestFinished(() => channel.dispose());
   return channel;

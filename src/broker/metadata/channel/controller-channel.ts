@@ -21,7 +21,7 @@ export interface ControllerChannelOptions {
   readonly addressOf: (nodeId: number) => SocketAddress | undefined;
   /** The timeout of a single request. `ask` may send several. */
   readonly requestTimeoutMs: number;
-  readonly security: ConnectionSecurity;
+  readonly securityOf: (nodeId: number) => ConnectionSecurity;
 }
 
 /** A request to the active controller. Both methods reject with ControllerError NOT_CONTROLLER to request a retry. */
@@ -124,12 +124,12 @@ export class ControllerChannel implements Disposable {
   #channelTo(nodeId: number): NodeChannel {
     const known = this.#channels.get(nodeId);
     if (known !== undefined) return known;
-    const { addressOf, clientId, requestTimeoutMs, security } = this.#options;
+    const { addressOf, clientId, requestTimeoutMs, securityOf } = this.#options;
     const channel = new NodeChannel(this.#ports, {
       address: () => addressOf(nodeId),
       clientId,
       requestTimeoutMs,
-      security,
+      security: securityOf(nodeId),
     });
     this.#channels.set(nodeId, channel);
     return channel;
