@@ -1,0 +1,87 @@
+import { fail, type Lab, pass, passIf, wait } from 'brokerlab/checks';
+
+const brokerIds = [1, 2, 3];
+
+export async function sameClusterId(lab: Lab) {
+  const found =
+    (await lab.machine().properties('/data/controller/meta.properties'))['cluster.id']?.value ?? '';
+  const expected =
+    (await lab.machine('worker1').properties('/data/kafka/meta.properties'))['cluster.id']?.value ??
+    '';
+  return found === expected ? pass() : fail('other-id', { found, expected });
+}
+
+export async function hasState(lab: Lab, expected: number) {
+  if (!(await runs(lab, 'Kafka'))) return fail('no-controller');
+  const state = await gauge(lab, 'zkmigrationstate');
+  if (state === undefined) return wait('no-controller');
+  return state === expected ? pass('state', { state }) : wait('state', { state }, 8000);
+}
+
+export async function allAnnounced(lab: Lab) {
+  const count = await gauge(lab, 'migratingzkbrokercount');
+  return count === undefined ? fail('no-controller') : passIf(count === 3, 'announced', { count });
+}
+
+export async function inKRaftMode(lab: Lab, ids: readonly number[]) {
+  for (const id of ids) {
+    if (!(await currentLog(lab, id)).includes('Kafka Server started'))
+      return fail('not-kraft', { id });
+  }
+  const live = (await lab.kafka.brokers()).map(({ id }) => id);
+  const id = ids.find((each) => !live.includes(each));
+  return id === undefined ? pass() : wait('not-kraft', { id });
+}
+
+export async function refundsInZooKeeper(lab: Lab) {
+  return (await zooKeeper(lab).get('/brokers/topics/refunds')) ? pass() : fail('no-znode');
+}
+
+export async function allInZooKeeper(lab: Lab) {
+  const names = await zooKeeper(lab).children('/brokers/ids');
+  const id = brokerIds.find((each) => !names.includes(`${each}`));
+  return id === undefined ? pass() : fail('not-registered', { id });
+}
+
+export async function notRunning(lab: Lab, name: string) {
+  return (await runs(lab, name)) ? wait('running', { name }, 2000) : pass();
+}
+
+export async function brokerControls(lab: Lab) {
+  const id = (await zooKeeper(lab).get('/controller'))?.match(/"brokerid":(\d+)/)?.[1];
+  return id ? passIf(brokerIds.includes(Number(id)), 'controller', { id }) : wait('electing');
+}
+
+export async function migrationForgotten(lab: Lab) {
+  return (await zooKeeper(lab).get('/migration')) === undefined ? pass() : fail('znode-left');
+}
+
+export async function leftMigration(lab: Lab) {
+  for (const id of brokerIds) {
+    const log = await currentLog(lab, id);
+    if (log.includes('in migration mode') || !log.includes(`[KafkaServer id=${id}] started`))
+      return fail('migrating', { id });
+  }
+  return pass();
+}
+
+function zooKeeper(lab: Lab) {
+  return lab.zooKeeper('admin:2181');
+}
+
+async function runs(lab: Lab, name: string): Promise<boolean> {
+  return (await lab.machine('admin').processes()).some(({ javaName }) => javaName === name);
+}
+
+/** Returns what a broker has logged since its latest start. */
+function currentLog(lab: Lab, id: number): Promise<string> {
+  return lab.machine(`worker${id}`).read('$KAFKA_HOME/logs/kafkaServer.out');
+}
+
+async function gauge(lab: Lab, name: string): Promise<number | undefined> {
+  const response = await lab.machine('admin').http(9404, '/metrics');
+  const value = response?.body.match(
+    new RegExp(`^kafka_controller_kafkacontroller_${name} (\\S+)`, 'm'),
+  )?.[1];
+  return value === undefined ? undefined : Number(value);
+}
