@@ -23,7 +23,7 @@ export interface ClusterNodeOptions {
   readonly properties: Readonly<Record<string, string>>;
 }
 
-const clusterId = 'MkU3OEVBNTcwNTJENDM2Qk';
+const defaultClusterId = 'MkU3OEVBNTcwNTJENDM2Qk';
 
 /** A machine of a test cluster, `worker<id>`, with its Kafka process. */
 export class ClusterNode {
@@ -74,7 +74,7 @@ export class ClusterNode {
   }
 
   /** Formats the disk as `kafka-storage.sh format` does. */
-  async format(): Promise<void> {
+  async format(clusterId = defaultClusterId): Promise<void> {
     const { clock } = this.#options;
     const { files, id: nodeId } = this;
     const random = new SeededRandom(1_000 + nodeId);
@@ -83,7 +83,7 @@ export class ClusterNode {
   }
 
   /** Starts the node on its log directory. Resolves when it has started. This needs a quorum. */
-  async start(): Promise<RunningNode> {
+  async start(properties = this.properties): Promise<RunningNode> {
     const { scheduler, clock, network, seed, codecs, logger } = this.#options;
     const { files } = this;
     const life = new VirtualProcess({
@@ -107,7 +107,7 @@ export class ClusterNode {
       codecs,
     };
     this.#starting = new AbortController();
-    const broker = await startNode(ports, this.properties, this.#starting.signal);
+    const broker = await startNode(ports, properties, this.#starting.signal);
     if (this.#life === life) this.#broker = broker;
     return broker;
   }

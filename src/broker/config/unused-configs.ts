@@ -119,7 +119,8 @@ function staticWarning(fullName: string, value: string): string | undefined {
   }
   const isMisplaced = prefix !== '' && !ownOfListener.test(name);
   const reason =
-    (name === protocolVersion ? 'metadata.version is used instead' : reasonUnused(name)) ?? (isMisplaced ? 'all listeners share this setting' : undefined);
+    (name === protocolVersion ? 'metadata.version is used instead' : reasonUnused(name)) ??
+    (isMisplaced ? 'all listeners share this setting' : undefined);
   if (reason === undefined || brokerConfigs.get(name)?.defaultValue === value) return undefined;
   return `${fullName} has no effect: ${reason}.`;
 }

@@ -1,4 +1,5 @@
 // The code of each release wrote these samples on the virtual host. Never write them again with newer code.
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,6 +15,7 @@ import { sqliteStateFolder } from '../../server/streams/sqlite-state.ts';
 import { Materialized } from '../../streams/public-api.ts';
 import { startTestCluster, TestCluster } from '../cluster.ts';
 import { installedFiles, TestEfak } from '../efak/efak.ts';
+import { MigratingCluster } from '../migration/migrating-cluster.ts';
 import { StreamsCluster } from '../streams/streams-cluster.ts';
 import { ToolMachine } from '../tools/tool-run.ts';
 import { runCommand } from '../zookeeper/recorded-cluster.ts';
@@ -123,6 +125,31 @@ test('an ensemble of 999e0cc and its broker keep znodes, topics and offsets', as
   expect(await shell('zk2:2181 getAcl /app')).toContain(': cr\n');
   expect(await shell('zk3:2181 create -s /app/job- b')).toContain('job-0000000001');
   await expectOrders(cluster);
+});
+
+test('a cluster in ZooKeeper mode of f787ccfa migrates to KRaft', async () => {
+  const lab = new MigratingCluster({
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'super.users': 'User:ANONYMOUS',
+  });
+  await lab.pause(3_600_000);
+  for (const { host, files } of [...lab.ensemble.machines, ...lab.cluster.nodes])
+    await unpack('zookeeper-f787ccfa', host, files);
+  await lab.startZooKeeper();
+  await lab.roll([1, 2], lab.settings.zkBroker);
+  await lab.begin();
+  await lab.finalize();
+
+  expect(await lab.gauge(3, 'ZkMigrationState')).toBe(3);
+  expect(lab.cluster.broker.quorum.metadata.image.nextProducerId).toBe(1000);
+  await expectOrders(lab.cluster);
+  expect(await lab.tool('kafka-acls.sh --list')).toContain('User:alice, host=*, operation=READ');
+  expect(await lab.tool('kafka-configs.sh --describe --user alice')).toMatch(
+    /producer_byte_rate=99999.*SCRAM-SHA-256/s,
+  );
+  expect(await lab.tool('kafka-configs.sh --describe --broker-defaults')).toContain(
+    'log.retention.ms=999999999',
+  );
 });
 
 test('a Streams application of 999e0cc counts on from its state', async () => {

@@ -1,5 +1,6 @@
 import {
   simulateCluster,
+  simulateMigration,
   simulatePowerCuts,
   simulateTransactions,
   simulateZooKeeperMode,
@@ -25,6 +26,8 @@ export function simulate(
       return simulateTransactions(options);
     case 'zookeeper':
       return simulateZooKeeperMode(options);
+    case 'migration':
+      return simulateMigration(options);
     case 'streams':
       return simulateStreams(options);
     case 'compaction':

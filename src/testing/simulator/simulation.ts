@@ -4,7 +4,7 @@ import type { Finding } from './theorems/theorem.ts';
  * `power` is `cluster` with power failures in which partitions lose unflushed records.
  * `transactions` is `cluster` with transactional producers. `streams` kills instances of a Kafka
  * Streams application. `compaction` is one log with its cleaner. `zookeeper` is `cluster` in
- * ZooKeeper mode, with faults of the ensemble too.
+ * ZooKeeper mode, with faults of the ensemble too. `migration` moves such a cluster to KRaft.
  */
 export const scenarios = [
   'raft',
@@ -14,6 +14,7 @@ export const scenarios = [
   'streams',
   'compaction',
   'zookeeper',
+  'migration',
 ] as const;
 export type Scenario = (typeof scenarios)[number];
 

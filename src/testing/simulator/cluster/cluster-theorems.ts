@@ -1,4 +1,5 @@
 import type { Partition } from '../../../broker/replication/partition.ts';
+import { RaftClient } from '../../../raft/driver/raft-client.ts';
 import type { Quorum } from '../../../raft/raft-listener.ts';
 import type { Story } from '../story.ts';
 import { MonotonicHighWatermark } from '../theorems/monotonic-high-watermark.ts';
@@ -18,7 +19,9 @@ export class ClusterTheorems {
   leaderCount = 0;
   readonly #leader: SingleLeaderPerEpoch;
   readonly #highWatermark: MonotonicHighWatermark;
-  readonly #metadata: SameMetadataAtSameOffset;
+  /** By the name of the log. A migration has several. */
+  readonly #metadata = new Map<string, SameMetadataAtSameOffset>();
+  readonly #report: Report;
   readonly #story: Story;
   /** A number for each log. A replica that was moved away and back has a new log. */
   readonly #logs = new WeakMap<object, number>();
@@ -38,7 +41,7 @@ export class ClusterTheorems {
     this.fault = new NoOwnFault(report);
     this.#leader = new SingleLeaderPerEpoch(report);
     this.#highWatermark = new MonotonicHighWatermark(report);
-    this.#metadata = new SameMetadataAtSameOffset(report);
+    this.#report = report;
     this.#story = story;
     this.#topics = new Set(watched.topics);
     this.#promise = watched.promise;
@@ -111,10 +114,13 @@ export class ClusterTheorems {
   /** Compares every committed record of the metadata log on every node. */
   #hear(node: SimulatedNode, quorum: Quorum): void {
     const life = lifeOf(node);
+    const name = quorum instanceof RaftClient ? node.quorumName : 'ZooKeeper';
+    const metadata = this.#metadata.get(name) ?? new SameMetadataAtSameOffset(this.#report);
+    this.#metadata.set(name, metadata);
     quorum.register({
       handleCommit: ({ baseOffset, epoch, values }) => {
         const content = values.map((value) => decoder.decode(value)).join('|');
-        this.#metadata.has(life, baseOffset, `${epoch}:${content}`);
+        metadata.has(life, baseOffset, `${epoch}:${content}`);
       },
       handleLoadSnapshot: () => undefined,
       handleLeaderChange: () => undefined,

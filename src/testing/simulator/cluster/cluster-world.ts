@@ -63,19 +63,18 @@ export class ClusterWorld {
       promise,
     });
     this.ledger = new RecordLedger(this.report, promise);
-    const { clock, scheduler, network, random } = this;
-    network.delayMs = 1;
-    const parts = { nodes, traits, clock, scheduler, network, random };
-    this.nodes = Array.from(
-      { length: nodes },
-      (_, index) =>
-        new SimulatedNode({
-          ...parts,
-          id: index + 1,
-          replicationRules: defects.replication,
-          onEnd: (node, error) => this.#end(node, error),
-        }),
-    );
+    this.network.delayMs = 1;
+    this.nodes = Array.from({ length: nodes }, (_, index) => this.newNode(index + 1, nodes));
+  }
+
+  /** Returns a machine with an empty disk. */
+  newNode(id: number, nodes = this.nodes.length): SimulatedNode {
+    const { traits, clock, scheduler, network, random } = this;
+    return new SimulatedNode({
+      ...{ id, nodes, traits, clock, scheduler, network, random },
+      replicationRules: this.defects.replication,
+      onEnd: (node, error) => this.#end(node, error),
+    });
   }
 
   readonly report: Report = (finding) => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { report } from '../simulation.ts';
 import {
   simulateCluster,
+  simulateMigration,
   simulatePowerCuts,
   simulateTransactions,
   simulateZooKeeperMode,
@@ -69,6 +70,19 @@ test.for([0, 1, 718])('ZooKeeper mode, seed %i: every theorem holds', async (see
   expect(result.finding, report(result)).toBeUndefined();
   expect(result.counts['acknowledged']).toBeGreaterThan(50);
 });
+
+// Seed 2 reverts from the dual-write phase first.
+test.for([0, 2])(
+  'a migration to KRaft, seed %i: every theorem holds',
+  { timeout: 120_000 },
+  async (seed) => {
+    const result = await simulateMigration({ seed, nodes: 3 });
+    expect(result.finding, report(result)).toBeUndefined();
+    expect(result.counts['acknowledged']).toBeGreaterThan(200);
+    expect(result.counts['settings']).toBeGreaterThan(20);
+    expect(result.counts['reverts']).toBe(Math.sign(seed));
+  },
+);
 
 test('the same seed tells the same story, byte by byte', { timeout: 60_000 }, async () => {
   const first = await simulateCluster({ seed: 3, nodes: 3 });

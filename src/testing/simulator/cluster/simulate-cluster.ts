@@ -1,5 +1,7 @@
+import { loadMigration } from '../../../broker/migration/load-migration.ts';
 import { topicByName } from '../../../controller/image/metadata-image.ts';
 import {
+  plainTraits,
   type Scenario,
   type SimulationOptions,
   type SimulationResult,
@@ -11,6 +13,7 @@ import { ClusterNemesis } from './cluster-nemesis.ts';
 import { ClusterWorkload } from './cluster-workload.ts';
 import { type ClusterDefects, ClusterWorld, orders } from './cluster-world.ts';
 import { SimulatedEnsemble } from './simulated-ensemble.ts';
+import { SimulatedMigration } from './simulated-migration.ts';
 import { TransactionWorkload } from './transaction-workload.ts';
 import type { Workload } from './workload.ts';
 
@@ -48,6 +51,13 @@ export async function simulateZooKeeperMode(options: SimulationOptions): Promise
   return await simulateWorld('zookeeper', options, { traits, defects: {} });
 }
 
+/** The same during a migration from ZooKeeper to KRaft, with kills in every phase. */
+export async function simulateMigration(options: SimulationOptions): Promise<SimulationResult> {
+  await loadMigration();
+  const traits = { ...plainTraits, usesZooKeeper: true };
+  return await simulateWorld('migration', options, { traits, defects: {} });
+}
+
 async function simulateWorld(
   scenario: Scenario,
   options: SimulationOptions,
@@ -56,7 +66,7 @@ async function simulateWorld(
   const world = new ClusterWorld({ ...options, ...parts });
   const workload =
     scenario === 'transactions' ? new TransactionWorkload(world) : new ClusterWorkload(world);
-  const run = new ClusterRun(world, workload);
+  const run = new ClusterRun(world, workload, scenario === 'migration' ? options.seed : undefined);
   await run.play();
   const { finding, story } = world;
   return { ...options, scenario, finding, story: story.lines, counts: run.counts };
@@ -66,16 +76,19 @@ class ClusterRun {
   readonly #world: ClusterWorld;
   readonly #nemesis: ClusterNemesis;
   readonly #ensemble: SimulatedEnsemble | undefined;
+  readonly #migration: SimulatedMigration | undefined;
   readonly #workload: Workload;
   readonly #live: EventuallyLive;
 
-  constructor(world: ClusterWorld, workload: Workload) {
+  constructor(world: ClusterWorld, workload: Workload, migrationSeed?: number) {
     this.#world = world;
     this.#nemesis = new ClusterNemesis(world);
     this.#ensemble = world.traits.usesZooKeeper ? new SimulatedEnsemble(world) : undefined;
     this.#workload = workload;
     this.#live = new EventuallyLive(world.report, LIVE_WITHIN_MS);
     world.onDown = (node) => this.#nemesis.restartLater(node);
+    if (this.#ensemble && migrationSeed !== undefined)
+      this.#migration = new SimulatedMigration(world, this.#ensemble, migrationSeed);
   }
 
   get counts(): Readonly<Record<string, number>> {
@@ -84,6 +97,7 @@ class ClusterRun {
       faults: this.#nemesis.faultCount + (this.#ensemble?.faultCount ?? 0),
       leaders: theorems.leaderCount,
       ...this.#workload.counts,
+      ...this.#migration?.counts,
     };
   }
 
@@ -98,17 +112,21 @@ class ClusterRun {
       return this.#live.isNotYetLive('a cluster that has not started');
     await this.#finish(this.#workload.createTopic(), 'the topic has not been created');
     this.#workload.start();
-    this.#nemesis.start();
-    this.#ensemble?.startFaults();
-    await world.passUntil(FAULTS_FOR_MS, () => false);
-    this.#nemesis.heal();
-    this.#ensemble?.heal();
+    await (this.#migration?.play() ?? this.#causeFaults());
     await this.#becomeLive();
     this.#workload.stop();
     await this.#settleRecords();
     await this.#finish(this.#workload.readAll(), 'not all could be read');
     this.#workload.dispose();
-    await this.#ensemble?.settle();
+    await (this.#migration ?? this.#ensemble)?.settle();
+  }
+
+  async #causeFaults(): Promise<void> {
+    this.#nemesis.start();
+    this.#ensemble?.startFaults();
+    await this.#world.passUntil(FAULTS_FOR_MS, () => false);
+    this.#nemesis.heal();
+    this.#ensemble?.heal();
   }
 
   async #becomeLive(): Promise<void> {

@@ -16,11 +16,15 @@ export class SimulatedEnsemble {
   readonly #ephemerals: EphemeralsEndWithSession;
   readonly #same: SameMetadataAtSameOffset;
   readonly #seenZxids = new Map<string, number>();
+  readonly connect: VirtualEnsemble['connect'];
   #isHealed = false;
+  #isRetired = false;
 
   constructor(world: ClusterWorld) {
     this.#world = world;
-    this.#machines = new VirtualEnsemble(world, 3, { tickTime: '1000', snapCount: '20' }).machines;
+    const ensemble = new VirtualEnsemble(world, 3, { tickTime: '1000', snapCount: '20' });
+    this.#machines = ensemble.machines;
+    this.connect = () => ensemble.connect();
     this.#ephemerals = new EphemeralsEndWithSession(world.report);
     this.#same = new SameMetadataAtSameOffset(world.report);
     world.onStep = () => this.#look();
@@ -39,6 +43,21 @@ export class SimulatedEnsemble {
   heal(): void {
     this.#isHealed = true;
     for (const machine of this.#machines) this.#revive(machine);
+  }
+
+  /** Cuts the power of one server for up to 3 s. */
+  killOne(): void {
+    if (this.#isRetired) return;
+    const machine = this.#machines[this.#below(3)] as ZooKeeperMachine;
+    this.#world.story.tell(`${machine.host} loses power`);
+    machine.powerOff();
+    this.#world.scheduler.after(this.#below(3000), () => this.#revive(machine));
+  }
+
+  /** Switches all servers off for good. */
+  retire(): void {
+    this.#isRetired = true;
+    for (const machine of this.#machines) machine.powerOff();
   }
 
   /** Waits until old sessions have expired. Then compares the znodes with the metadata of a broker. */
@@ -84,6 +103,7 @@ export class SimulatedEnsemble {
   }
 
   #revive(machine: ZooKeeperMachine): void {
+    if (this.#isRetired) return;
     const fail = (reason: unknown) => this.#world.theorems.fault.hasFailed(machine.host, reason);
     if (machine.process !== undefined) machine.process.resume();
     else

@@ -38,7 +38,7 @@ export interface PowerLoss {
 
 const logDir = '/kafka-logs';
 const metadataFolder = `${logDir}/__cluster_metadata-0`;
-const clusterId = 'MkU3OEVBNTcwNTJENDM2Qk';
+const defaultClusterId = 'MkU3OEVBNTcwNTJENDM2Qk';
 /** The level of 3.8-IV0. */
 const metadataVersion = 20;
 /** The number of log lines to keep. They explain why a node has ended. */
@@ -55,6 +55,11 @@ export class SimulatedNode {
   #process: VirtualProcess | undefined;
   #broker: RunningNode | undefined;
   lives = 0;
+  /** Replaces the settings for roles and listeners at the next start. */
+  role: Readonly<Record<string, string>> | undefined;
+  /** Tells apart the KRaft quorums of one simulation. */
+  quorumName = 'the metadata quorum';
+  onLog: (message: string) => void = () => undefined;
 
   constructor(options: SimulatedNodeOptions) {
     const { id, clock, scheduler, random, network } = options;
@@ -76,7 +81,7 @@ export class SimulatedNode {
   }
 
   /** Formats the disk like `kafka-storage.sh format`. */
-  async format(): Promise<void> {
+  async format(clusterId = defaultClusterId): Promise<void> {
     const { files } = this.disk;
     await files.makeDirectory(logDir);
     await files.flushDirectory('/');
@@ -115,11 +120,12 @@ export class SimulatedNode {
     const end = (error: unknown) => {
       if (this.#process === process) onEnd(this, error);
     };
+    const isController = this.role?.['process.roles'] === 'controller';
     startNode(ports, this.#properties()).then((broker) => {
       if (!process.isAlive) return;
       // If the disk fails during the start, the node ends without listeners. It does not count as a
       // running broker.
-      if (broker.addresses.has('PLAINTEXT')) this.#broker = broker;
+      if (isController || broker.addresses.has('PLAINTEXT')) this.#broker = broker;
       broker.ended.then((how) => end(how), end);
     }, end);
   }
@@ -162,6 +168,7 @@ export class SimulatedNode {
   #logger(): Logger {
     return {
       log: (level, source, message, error) => {
+        this.onLog(message);
         if (level !== 'ERROR' && level !== 'FATAL' && level !== 'WARN') return;
         const suffix = error instanceof Error ? ` ${error.stack}` : '';
         this.logLines.push(`${level} ${source} ${message}${suffix}`);
@@ -174,19 +181,29 @@ export class SimulatedNode {
     return Array.from({ length: this.#options.nodes }, (_, index) => index + 1);
   }
 
-  #properties(): Readonly<Record<string, string>> {
+  #defaultRole(): Readonly<Record<string, string>> {
     const { id, traits } = this.#options;
     const ids = this.#allIds();
     return {
       'process.roles': 'broker,controller',
-      'node.id': `${id}`,
       ...(traits.hasDynamicVoters
         ? { 'controller.quorum.bootstrap.servers': ids.map((each) => `worker${each}:9093`).join() }
         : { 'controller.quorum.voters': ids.map((each) => `${each}@worker${each}:9093`).join() }),
       listeners: `PLAINTEXT://:9092,CONTROLLER://worker${id}:9093`,
       'advertised.listeners': `PLAINTEXT://worker${id}:9092`,
-      'inter.broker.listener.name': 'PLAINTEXT',
       'controller.listener.names': 'CONTROLLER',
+      ...(traits.usesZooKeeper && {
+        ...zooKeeperMode,
+        'zookeeper.connection.timeout.ms': '60000',
+        'metadata.log.max.record.bytes.between.snapshots': '500',
+      }),
+    };
+  }
+
+  #properties(): Readonly<Record<string, string>> {
+    return {
+      'node.id': `${this.id}`,
+      'inter.broker.listener.name': 'PLAINTEXT',
       'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT',
       'log.dirs': logDir,
       'offsets.topic.num.partitions': '2',
@@ -205,11 +222,7 @@ export class SimulatedNode {
       'log.segment.bytes': '65536',
       'metadata.log.max.record.bytes.between.snapshots': '8000',
       'metadata.max.retention.bytes': '0',
-      ...(traits.usesZooKeeper && {
-        ...zooKeeperMode,
-        'zookeeper.connection.timeout.ms': '60000',
-        'metadata.log.max.record.bytes.between.snapshots': '500',
-      }),
+      ...(this.role ?? this.#defaultRole()),
     };
   }
 }
