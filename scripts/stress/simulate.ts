@@ -68,7 +68,9 @@ async function main(): Promise<void> {
   const nodes = values.nodes === undefined ? undefined : wholeNumber('--nodes', values.nodes);
   let broken = 0;
   for (const scenario of chosen) {
-    broken += await simulateMany(jobsOf(scenario, { from, seeds, nodes }), scenario);
+    // A migration takes about ten seconds. In a run of all scenarios it gets fewer seeds.
+    const count = scenario === 'migration' && 1 < chosen.length ? Math.ceil(seeds / 50) : seeds;
+    broken += await simulateMany(jobsOf(scenario, { from, seeds: count, nodes }), scenario);
   }
   process.exit(broken === 0 ? 0 : 1);
 }
