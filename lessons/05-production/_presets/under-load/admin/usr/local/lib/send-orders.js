@@ -1,8 +1,10 @@
 // Sends orders with acks=all until its input ends. Prints "acknowledged ORDER MILLISECONDS" or "refused ORDER".
 const { Kafka, logLevel } = require('kafkajs');
 
+let connections = 0;
 const kafka = new Kafka({
-  brokers: ['worker1:9092', 'worker2:9092', 'worker3:9092'],
+  // Each connection begins with another broker, because any one of them may be down.
+  brokers: () => [`worker${1 + (connections++ % 3)}:9092`],
   logLevel: logLevel.NOTHING,
   retry: { retries: 0 },
 });
