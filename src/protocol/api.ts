@@ -171,9 +171,54 @@ import {
   describeTopicPartitionsRequest,
   describeTopicPartitionsResponse,
 } from './schemas/75-describe-topic-partitions.ts';
+import {
+  shareGroupHeartbeatRequest,
+  shareGroupHeartbeatResponse,
+} from './schemas/76-share-group-heartbeat.ts';
+import {
+  shareGroupDescribeRequest,
+  shareGroupDescribeResponse,
+} from './schemas/77-share-group-describe.ts';
+import { shareFetchRequest, shareFetchResponse } from './schemas/78-share-fetch.ts';
+import {
+  shareAcknowledgeRequest,
+  shareAcknowledgeResponse,
+} from './schemas/79-share-acknowledge.ts';
 import { addRaftVoterRequest, addRaftVoterResponse } from './schemas/80-add-raft-voter.ts';
 import { removeRaftVoterRequest, removeRaftVoterResponse } from './schemas/81-remove-raft-voter.ts';
 import { updateRaftVoterRequest, updateRaftVoterResponse } from './schemas/82-update-raft-voter.ts';
+import {
+  initializeShareGroupStateRequest,
+  initializeShareGroupStateResponse,
+} from './schemas/83-initialize-share-group-state.ts';
+import {
+  readShareGroupStateRequest,
+  readShareGroupStateResponse,
+} from './schemas/84-read-share-group-state.ts';
+import {
+  writeShareGroupStateRequest,
+  writeShareGroupStateResponse,
+} from './schemas/85-write-share-group-state.ts';
+import {
+  deleteShareGroupStateRequest,
+  deleteShareGroupStateResponse,
+} from './schemas/86-delete-share-group-state.ts';
+import {
+  readShareGroupStateSummaryRequest,
+  readShareGroupStateSummaryResponse,
+} from './schemas/87-read-share-group-state-summary.ts';
+import {
+  describeShareGroupOffsetsRequest,
+  describeShareGroupOffsetsResponse,
+} from './schemas/90-describe-share-group-offsets.ts';
+import {
+  alterShareGroupOffsetsRequest,
+  alterShareGroupOffsetsResponse,
+} from './schemas/91-alter-share-group-offsets.ts';
+import {
+  deleteShareGroupOffsetsRequest,
+  deleteShareGroupOffsetsResponse,
+} from './schemas/92-delete-share-group-offsets.ts';
 
 /** The listeners that an API is served on: those of brokers, or those of controllers. */
 export type ListenerKind = 'broker' | 'controller';
@@ -282,14 +327,26 @@ const table: readonly ApiRow[] = [
   [assignReplicasToDirsRequest, assignReplicasToDirsResponse, [0, 0], CONTROLLER],
   [listClientMetricsResourcesRequest, listClientMetricsResourcesResponse, [0, 0], BROKER],
   [describeTopicPartitionsRequest, describeTopicPartitionsResponse, [0, 0], BROKER],
+  [shareGroupHeartbeatRequest, shareGroupHeartbeatResponse, [1, 1], BROKER],
+  [shareGroupDescribeRequest, shareGroupDescribeResponse, [1, 1], BROKER],
+  [shareFetchRequest, shareFetchResponse, [1, 2], BROKER],
+  [shareAcknowledgeRequest, shareAcknowledgeResponse, [1, 2], BROKER],
   [addRaftVoterRequest, addRaftVoterResponse, [0, 0], EVERYWHERE],
   [removeRaftVoterRequest, removeRaftVoterResponse, [0, 0], EVERYWHERE],
   [updateRaftVoterRequest, updateRaftVoterResponse, [0, 0], CONTROLLER],
+  [initializeShareGroupStateRequest, initializeShareGroupStateResponse, [0, 0], BROKER],
+  [readShareGroupStateRequest, readShareGroupStateResponse, [0, 0], BROKER],
+  [writeShareGroupStateRequest, writeShareGroupStateResponse, [0, 1], BROKER],
+  [deleteShareGroupStateRequest, deleteShareGroupStateResponse, [0, 0], BROKER],
+  [readShareGroupStateSummaryRequest, readShareGroupStateSummaryResponse, [0, 1], BROKER],
+  [describeShareGroupOffsetsRequest, describeShareGroupOffsetsResponse, [0, 1], BROKER],
+  [alterShareGroupOffsetsRequest, alterShareGroupOffsetsResponse, [0, 0], BROKER],
+  [deleteShareGroupOffsetsRequest, deleteShareGroupOffsetsResponse, [0, 0], BROKER],
 ];
 
 /**
- * All APIs of Kafka 3.8, and the ones of 3.9 for voter changes (KIP-853), sorted by key. The broker decides which of
- * them it advertises.
+ * All APIs of Kafka 3.8, those of 3.9 for voter changes (KIP-853) and those of 4.2 for share groups (KIP-932), sorted by
+ * key. The broker decides which of them it advertises.
  */
 export const apis: readonly ApiSpec[] = table.map(([request, response, versions, listeners]) => ({
   key: request.apiKey ?? -1,

@@ -47,7 +47,7 @@ describe("Kafka's message definitions", () => {
     for (const api of apis.filter(({ listeners }) => 0 < listeners.length)) {
       const fact = facts.get(api.request.name);
       const byRelease = fact?.validVersionsByRelease;
-      const [first = -1, last = first] = numbers(byRelease?.['3.8.0'] ?? byRelease?.['3.9.1']);
+      const [first = -1, last = first] = numbers(byRelease?.['3.8.0'] ?? byRelease?.['4.1.1']);
       expect(api.versions[0], api.name).toBe(first);
       expect(api.versions[1], api.name).toBeGreaterThanOrEqual(last);
       expect(api.listeners.toSorted(), api.name).toEqual(fact?.listeners?.toSorted());
@@ -66,7 +66,7 @@ test('the APIs stand in the order of their keys, request beside response', () =>
     expect(apiOf(api.key)).toBe(api);
   }
   expect(apiOf(-1)).toBeUndefined();
-  expect(apiOf(76)).toBeUndefined();
+  expect(apiOf(88)).toBeUndefined();
 });
 
 function readFacts(): Map<string, FactMessage> {

@@ -24,11 +24,11 @@ test('a byte or a digit that differs fails the check', () => {
 });
 
 test('messages and versions that we do not speak are skipped', () => {
-  const line = '{"name":"ShareFetchRequest","type":"request","v":1,"json":{},"hex":""}';
+  const line = '{"name":"StreamsGroupDescribeRequest","type":"request","v":1,"json":{},"hex":""}';
   expect(checkVectorLine(line, schemas)).toEqual({ kind: 'skipped' });
   expect(
     checkVectorLine(
-      line.replace('ShareFetchRequest', 'HeartbeatRequest').replace('"v":1', '"v":99'),
+      line.replace('StreamsGroupDescribeRequest', 'HeartbeatRequest').replace('"v":1', '"v":99'),
       schemas,
     ),
   ).toEqual({ kind: 'skipped' });
