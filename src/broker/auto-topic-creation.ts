@@ -2,7 +2,11 @@ import type { Logger } from '../base/logger.ts';
 import type { Controller, RequestOrigin } from '../controller/controller.ts';
 import { errorNameOf } from '../protocol/error-codes.ts';
 import type { KafkaConfig } from './config/kafka-config.ts';
-import { consumerOffsetsTopic, transactionStateTopic } from './metadata/internal-topics.ts';
+import {
+  consumerOffsetsTopic,
+  shareGroupStateTopic,
+  transactionStateTopic,
+} from './metadata/internal-topics.ts';
 
 const source = 'kafka.server.DefaultAutoTopicCreationManager';
 /** How many topics may be created at the same time. Others wait for the client's next request. */
@@ -58,6 +62,7 @@ export class AutoTopicCreation {
 }
 
 const replicationSettings: ReadonlyMap<string, string> = new Map([
+  [shareGroupStateTopic, 'share.coordinator.state.topic.replication.factor'],
   [consumerOffsetsTopic, 'offsets.topic.replication.factor'],
   [
     transactionStateTopic,
@@ -79,6 +84,7 @@ interface TopicSettings {
 function settingsOf(topic: string, config: KafkaConfig): TopicSettings {
   if (topic === consumerOffsetsTopic) return consumerOffsetsSettings(config);
   if (topic === transactionStateTopic) return transactionStateSettings(config);
+  if (topic === shareGroupStateTopic) return shareGroupStateSettings(config);
   // -1 means the broker's num.partitions and default.replication.factor.
   return { numPartitions: -1, replicationFactor: -1, configs: [] };
 }
@@ -92,6 +98,26 @@ function consumerOffsetsSettings(config: KafkaConfig): TopicSettings {
       { name: 'cleanup.policy', value: 'compact' },
       { name: 'segment.bytes', value: `${config.number('offsets.topic.segment.bytes')}` },
       { name: 'compression.type', value: 'producer' },
+    ],
+  };
+}
+
+function shareGroupStateSettings(config: KafkaConfig): TopicSettings {
+  const setting = (name: string) =>
+    config.optional(`share.coordinator.state.topic.${name}`) ??
+    config.string(`offsets.topic.${name}`);
+  const replicationFactor = Number(setting('replication.factor'));
+  return {
+    numPartitions: Number(setting('num.partitions')),
+    replicationFactor,
+    configs: [
+      { name: 'cleanup.policy', value: 'compact' },
+      { name: 'compression.type', value: 'producer' },
+      {
+        name: 'min.insync.replicas',
+        value: `${Math.min(replicationFactor, Number(setting('min.isr')))}`,
+      },
+      { name: 'segment.bytes', value: setting('segment.bytes') },
     ],
   };
 }

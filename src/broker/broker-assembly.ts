@@ -205,7 +205,8 @@ function startLogCleaner(services: BrokerServices, files: FileSystem): LogCleane
   return cleaner;
 }
 
-function every(
+/** Runs a task periodically, until disposed. */
+export function every(
   { scheduler, logger }: BrokerServices,
   name: string,
   intervalMs: number,

@@ -18,6 +18,7 @@ import { ClientQuotas } from './quotas/client-quotas.ts';
 import { throttledRoutes } from './quotas/throttled-routes.ts';
 import { brokerRoutes, consumerGroupRoutes, kraftOnlyRoutes } from './routes.ts';
 import { guardedRoutes } from './security/request-guards.ts';
+import { ShareFeature } from './share/share-feature.ts';
 
 export interface BrokerServerOptions {
   readonly clusterId: string;
@@ -42,6 +43,7 @@ export class BrokerServer {
   #services: BrokerServices | undefined;
   #router: RequestRouter<BrokerServices> | undefined;
   #listeners: NodeListeners | undefined;
+  #share: ShareFeature | undefined;
   #ticks: { dispose(): void } | undefined;
   readonly #cancellation = deferred<void>();
   readonly #unfenced = deferred<void>();
@@ -98,11 +100,12 @@ export class BrokerServer {
       controller,
       quorum,
       brokerEpoch: () => this.#lifecycle.brokerEpoch,
-      apisOf: () => this.#router?.apis ?? [],
+      apisOf: () => this.#router?.apis.filter((api) => !this.#share?.hides(api)) ?? [],
       directoryIds,
       onLogDirFailure: this.#options.onLogDirFailure,
     });
     this.#services = services;
+    this.#share = new ShareFeature(this.#ports, services);
     this.#logGroups('Starting up.');
     this.#logGroups('Startup complete.');
     const router = new RequestRouter(this.#routesOf(services), services);
@@ -149,6 +152,7 @@ export class BrokerServer {
     this.#listeners?.sockets.stopAccepting();
     this.#ticks?.dispose();
     this.#logGroups('Shutting down.');
+    this.#share?.dispose();
     this.#services?.coordinators.dispose();
     this.#services?.verifier.dispose();
     this.#logGroups('Shutdown complete.');
@@ -161,6 +165,7 @@ export class BrokerServer {
   /** Stops immediately, without controlled shutdown and without flushing. */
   abandon(): void {
     this.#isAbandoned = true;
+    this.#share?.dispose();
     this.#ticks?.dispose();
     this.#lifecycle.dispose();
     this.#listeners?.sockets.dispose();
@@ -178,6 +183,7 @@ export class BrokerServer {
     const quotas = new ClientQuotas(clock, config, () => controller.image);
     return [
       ...throttledRoutes(guardedRoutes(own, 'broker', authorizer), quotas),
+      ...throttledRoutes(this.#share?.routes ?? [], quotas),
       ...this.#options.hostedRoutes,
     ];
   }

@@ -115,7 +115,7 @@ function transactionCoordinator(
   return new TransactionCoordinator({ ...ports, log }, transactionConfig, config.nodeId);
 }
 
-function channelsOf(
+export function channelsOf(
   { ports, config, controller }: CoordinatorParts,
   clientId: string,
 ): BrokerChannels {

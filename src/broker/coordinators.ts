@@ -6,9 +6,19 @@ import type { LeadershipListener } from './replication/partition-placer.ts';
 /** This broker's coordinators. Tells them which partitions of their topics this broker leads. */
 export class Coordinators implements LeadershipListener, Disposable {
   readonly #byKeyType: ReadonlyMap<number, Coordinator>;
+  readonly #all: Coordinator[];
 
   constructor(byKeyType: ReadonlyMap<number, Coordinator>) {
     this.#byKeyType = byKeyType;
+    this.#all = [...byKeyType.values()];
+  }
+
+  /** Adds a coordinator that only brokers call. It loads those of `partitions` that this broker already leads. */
+  add(coordinator: Coordinator, partitions: Iterable<Partition>): void {
+    this.#all.push(coordinator);
+    for (const partition of partitions) {
+      if (partition.topic === coordinator.topic && partition.isLeader) this.onElection(partition);
+    }
   }
 
   /** Returns the coordinator for a key type of FindCoordinator, or undefined if there is none. */
@@ -25,15 +35,15 @@ export class Coordinators implements LeadershipListener, Disposable {
   }
 
   onTopicDeleted(topic: string): void {
-    for (const coordinator of this.#byKeyType.values()) coordinator.onTopicDeleted(topic);
+    for (const coordinator of this.#all) coordinator.onTopicDeleted(topic);
   }
 
   dispose(): void {
-    for (const coordinator of this.#byKeyType.values()) coordinator.dispose();
+    for (const coordinator of this.#all) coordinator.dispose();
   }
 
   #ofTopic(topic: string): Coordinator | undefined {
-    for (const coordinator of this.#byKeyType.values()) {
+    for (const coordinator of this.#all) {
       if (coordinator.topic === topic) return coordinator;
     }
     return undefined;

@@ -5,6 +5,7 @@ import {
   type MetadataImage,
 } from '../../controller/image/metadata-image.ts';
 import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
+import { shareBrokerConfigs } from '../../controller/schemas/share-configs.ts';
 import type { KafkaConfig } from './kafka-config.ts';
 
 /** The source of a config's value, as numbered in Kafka's protocol (`ConfigSource`). */
@@ -15,6 +16,7 @@ export const configSources = {
   STATIC_BROKER: 4,
   DEFAULT: 5,
   CLIENT_METRICS: 7,
+  DYNAMIC_GROUP: 8,
 } as const;
 
 /** The type of a config, as numbered in Kafka's protocol (`ConfigType`). */
@@ -91,6 +93,26 @@ export function effectiveTopicConfig(
   return { definition, value: value ?? definition.defaultValue, source, synonyms };
 }
 
+export function effectiveGroupConfig(
+  definition: ConfigDefinition,
+  overrides: ReadonlyMap<string, string>,
+  { properties: fixed }: KafkaConfig,
+): EffectiveConfig {
+  const { name, defaultValue } = definition;
+  const synonyms = saidOf(`group.${name}`, {
+    dynamic: new Map(),
+    dynamicDefault: new Map(),
+    fixed,
+  });
+  if (defaultValue !== null)
+    synonyms.push({ name, value: defaultValue, source: configSources.DEFAULT });
+  const own = overrides.get(name);
+  if (own !== undefined)
+    synonyms.unshift({ name, value: own, source: configSources.DYNAMIC_GROUP });
+  const { value = defaultValue, source = configSources.DEFAULT } = synonyms[0] ?? {};
+  return { definition, value, source, synonyms };
+}
+
 export function effectiveBrokerConfig(
   definition: ConfigDefinition,
   layers: BrokerLayers,
@@ -125,7 +147,10 @@ function saidOf(name: string, { dynamic, dynamicDefault, fixed }: BrokerLayers) 
   add(dynamic.get(name), configSources.DYNAMIC_BROKER);
   add(dynamicDefault.get(name), configSources.DYNAMIC_DEFAULT_BROKER);
   add(fixed.get(name), configSources.STATIC_BROKER);
-  add(brokerConfigs.get(name)?.defaultValue, configSources.DEFAULT);
+  add(
+    (brokerConfigs.get(name) ?? shareBrokerConfigs.get(name))?.defaultValue,
+    configSources.DEFAULT,
+  );
   return said;
 }
 

@@ -1,3 +1,4 @@
+import { isConfigResourceType } from '../../controller/features/share-version.ts';
 import {
   brokerConfigOverrides,
   configResourceTypes,
@@ -11,8 +12,6 @@ interface ConfigChange {
   readonly name: string;
   readonly value: string | null;
 }
-
-const knownResourceTypes: ReadonlySet<number> = new Set(Object.values(configResourceTypes));
 
 /** Whether the name of a BROKER resource is an integer in Java's format. */
 export function isNodeId(name: string): boolean {
@@ -31,7 +30,8 @@ export function ownConfigProblem(
   const { resourceType, resourceName } = resource;
   // Controllers accept configs of all nodes.
   if (isForwarded || config.isControllerListener(client.listenerName)) return null;
-  if (!knownResourceTypes.has(resourceType)) return `Unknown resource type ${resourceType}`;
+  if (!isConfigResourceType(controller.image, resourceType))
+    return `Unknown resource type ${resourceType}`;
   if (resourceType !== configResourceTypes.BROKER) return null;
   if (resourceName !== '') {
     if (!isNodeId(resourceName)) return `Node id must be an integer, but it is: ${resourceName}`;

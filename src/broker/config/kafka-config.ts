@@ -3,6 +3,7 @@ import type { SocketAddress } from '../../base/network.ts';
 import { parseConfigList, parseConfigValue } from '../../controller/configs/config-definition.ts';
 import type { ConfigValue } from '../../controller/configs/config-validators.ts';
 import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
+import { shareBrokerConfigs } from '../../controller/schemas/share-configs.ts';
 import { ConfigException, requireConfig } from './config-exception.ts';
 import { checkGroups, isConsumerProtocol } from './group-checks.ts';
 import {
@@ -165,7 +166,7 @@ export class KafkaConfig {
   }
 
   #value(name: string): ConfigValue | null {
-    const definition = brokerConfigs.get(name);
+    const definition = brokerConfigs.get(name) ?? shareBrokerConfigs.get(name);
     const text = this.properties.get(name) ?? definition?.defaultValue ?? null;
     // As in Kafka, unknown names are allowed, because they may belong to a plugin.
     if (definition === undefined || text === null) return text;

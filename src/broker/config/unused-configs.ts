@@ -7,6 +7,7 @@ import {
   type MetadataImage,
 } from '../../controller/image/metadata-image.ts';
 import { brokerConfigs } from '../../controller/schemas/broker-configs.ts';
+import { shareBrokerConfigs } from '../../controller/schemas/share-configs.ts';
 import { topicConfigs } from '../../controller/schemas/topic-configs.ts';
 
 /** Configs that Kafka uses but this broker ignores, with the reason. */
@@ -92,7 +93,7 @@ export const furtherNames: readonly string[] = [
   'controller.quorum.pre.vote.enable',
   'super.users',
 ];
-const knownNames = [...brokerConfigs.keys(), ...furtherNames];
+const knownNames = [...brokerConfigs.keys(), ...shareBrokerConfigs.keys(), ...furtherNames];
 /** Only a migrating broker reads it, and offers it to the KRaft controller. */
 const protocolVersion = 'inter.broker.protocol.version';
 const listenerPrefix = /^listener\.name\.[^.]+\./;

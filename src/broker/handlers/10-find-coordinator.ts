@@ -17,7 +17,7 @@ import { route } from '../network/route.ts';
  * __consumer_offsets, or of the id's partition of __transaction_state. The first request creates that topic.
  *
  * - v1: key types (group, transaction). v4 (KIP-699): several keys in one request.
- * Not implemented: coordinators of share groups (key type 2). They are refused with INVALID_REQUEST.
+ * Not implemented: key type 2 gets INVALID_REQUEST. Brokers find the share coordinator in their own metadata.
  */
 export const findCoordinatorRoute = route({
   request: findCoordinatorRequest,

@@ -7,7 +7,7 @@ import { route } from '../network/route.ts';
  *
  * Returns the groups that this broker coordinates.
  *
- * - v4 (KIP-518): states, and a filter for them. v5 (KIP-848): types, and a filter for them. All groups are classic.
+ * - v4 (KIP-518): states, and a filter for them. v5 (KIP-848): types, and a filter for them.
  */
 export const listGroupsRoute = route({
   request: listGroupsRequest,

@@ -1,3 +1,4 @@
+import { hasShareGroups, shareVersion } from '../../controller/features/share-version.ts';
 import { errorCodeOf } from '../../protocol/error-codes.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
 import {
@@ -56,6 +57,7 @@ function handleApiVersions(
     supportedFeatures: [
       { name: 'metadata.version', minVersion: 1, maxVersion: 20 },
       ...(hasLoggedVoters ? [{ name: 'kraft.version', minVersion: 0, maxVersion: 1 }] : []),
+      ...(hasShareGroups(image) ? [shareVersion] : []),
     ],
     finalizedFeaturesEpoch: image.provenance.offset,
     finalizedFeatures: [

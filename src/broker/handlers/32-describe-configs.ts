@@ -2,6 +2,7 @@ import {
   type ConfigDefinition,
   normalizeConfigValue,
 } from '../../controller/configs/config-definition.ts';
+import { hasShareGroups, isConfigResourceType } from '../../controller/features/share-version.ts';
 import {
   configOverrides,
   configResourceTypes,
@@ -13,6 +14,7 @@ import {
   internalBrokerConfigs,
   replicationThrottles,
 } from '../../controller/schemas/broker-configs.ts';
+import { groupConfigs, shareBrokerConfigs } from '../../controller/schemas/share-configs.ts';
 import { topicConfigs } from '../../controller/schemas/topic-configs.ts';
 import { topicNameProblem } from '../../controller/topics/topic-name.ts';
 import { defaultErrorMessage, type ErrorCode, errorCodeOf } from '../../protocol/error-codes.ts';
@@ -29,6 +31,7 @@ import {
   configTypeIds,
   type EffectiveConfig,
   effectiveBrokerConfig,
+  effectiveGroupConfig,
   effectiveTopicConfig,
 } from '../config/config-layers.ts';
 import { isNodeId } from '../config/dynamic-config-check.ts';
@@ -38,7 +41,7 @@ import { route } from '../network/route.ts';
 /**
  * DescribeConfigs (32), v0-4
  *
- * Returns the configs of topics and of this broker, with values and sources.
+ * Returns the configs of topics, of share groups and of this broker, with values and sources.
  *
  * - v1: synonyms and sources (KIP-226). v3: types (KIP-569).
  * Not implemented: log levels (BROKER_LOGGER). They get INVALID_REQUEST.
@@ -47,8 +50,8 @@ export const describeConfigsRoute = route({
   request: describeConfigsRequest,
   response: describeConfigsResponse,
   handle(context, request) {
-    const types: readonly number[] = Object.values(configResourceTypes);
-    if (request.resources.every(({ resourceType }) => types.includes(resourceType))) {
+    const { image } = context.node.controller;
+    if (request.resources.every(({ resourceType }) => isConfigResourceType(image, resourceType))) {
       return { results: request.resources.map((resource) => describe(context, request, resource)) };
     }
     // One unknown type fails the whole request.
@@ -127,6 +130,8 @@ function configsOf(
   switch (resourceType) {
     case configResourceTypes.TOPIC:
       return topicConfigsOf(context, resourceName);
+    case configResourceTypes.GROUP:
+      return groupConfigsOf(context, resourceName);
     case configResourceTypes.BROKER:
       return brokerConfigsOf(context, resourceName);
     default:
@@ -160,6 +165,18 @@ function topicConfigsOf(
   );
 }
 
+function groupConfigsOf(
+  { node }: NodeRequestContext,
+  groupId: string,
+): readonly EffectiveConfig[] | Failure {
+  if (groupId === '')
+    return { errorCode: 'INVALID_REQUEST', errorMessage: 'Group name must not be empty' };
+  const overrides = configOverrides(node.controller.image, configResourceTypes.GROUP, groupId);
+  return Array.from(groupConfigs.values(), (definition) =>
+    normalized(effectiveGroupConfig(definition, overrides, node.config)),
+  );
+}
+
 function brokerConfigsOf(
   { node }: NodeRequestContext,
   name: string,
@@ -190,13 +207,14 @@ function brokerConfigsOf(
     layers.dynamic.has(each.name),
   );
   const set = new Set([
+    ...(hasShareGroups(node.controller.image) ? shareBrokerConfigs.keys() : []),
     ...layers.fixed.keys(),
     ...layers.dynamicDefault.keys(),
     ...layers.dynamic.keys(),
   ]);
   const unknown = [...set]
     .filter((key) => !brokerConfigs.has(key) && !replicationThrottles.has(key))
-    .map(unknownConfig);
+    .map((key) => shareBrokerConfigs.get(key) ?? unknownConfig(key));
   return [...definitions, ...throttles, ...unknown].map((definition) =>
     normalized(effectiveBrokerConfig(definition, layers)),
   );
@@ -224,13 +242,13 @@ function entryOf(
   return {
     name,
     value: isSensitive ? null : value,
-    readOnly: !isTopic && updateMode === 'read-only',
+    readOnly: resourceType === configResourceTypes.BROKER && updateMode === 'read-only',
     configSource: source,
     isSensitive,
     synonyms: includeSynonyms
       ? synonyms.map((synonym) => (isSensitive ? { ...synonym, value: null } : synonym))
       : [],
-    configType: isKnown ? configTypeIds[type] : 0,
+    configType: isKnown || !isSensitive ? configTypeIds[type] : 0,
     documentation: isKnown && includeDocumentation ? textOf(name) : null,
   };
 }

@@ -1,6 +1,7 @@
 import { produceRequest } from '../../protocol/schemas/00-produce.ts';
 import { type FetchRequest, fetchRequest } from '../../protocol/schemas/01-fetch.ts';
 import { writeTxnMarkersRequest } from '../../protocol/schemas/27-write-txn-markers.ts';
+import { shareFetchRequest } from '../../protocol/schemas/78-share-fetch.ts';
 import type { Outcome, RequestContextOf } from '../network/request-context.ts';
 import type { Route } from '../network/route.ts';
 import type { NodeServices } from '../node-services.ts';
@@ -11,6 +12,8 @@ type Context = RequestContextOf<NodeServices>;
 
 /** A request may make its client wait for at most this time because of `request_percentage`, as in Kafka. */
 const requestWaitMsMax = 1_000;
+/** The APIs of the share coordinator. */
+const shareStateKeys: readonly number[] = [83, 84, 85, 86, 87];
 
 /**
  * Returns the routes with client quotas (KIP-13, KIP-124, KIP-599). A client that is over its quota gets its response at
@@ -50,14 +53,18 @@ export function throttledRoutes<Services extends NodeServices>(
 
 /** Whether another broker has sent the request. Its requests have no client quota. */
 function isOfBroker(apiKey: number, request: unknown): boolean {
-  if (apiKey === writeTxnMarkersRequest.apiKey) return true;
+  if (apiKey === writeTxnMarkersRequest.apiKey || shareStateKeys.includes(apiKey)) return true;
   if (apiKey !== fetchRequest.apiKey) return false;
   const { replicaId, replicaState } = request as FetchRequest;
   return 0 <= replicaId || 0 <= replicaState.replicaId;
 }
 
+function isFetch(apiKey: number): boolean {
+  return apiKey === fetchRequest.apiKey || apiKey === shareFetchRequest.apiKey;
+}
+
 function limitFetch(apiKey: number, request: unknown, bytesMax: number): unknown {
-  if (apiKey !== fetchRequest.apiKey || bytesMax === Number.POSITIVE_INFINITY) return request;
+  if (!isFetch(apiKey) || bytesMax === Number.POSITIVE_INFINITY) return request;
   const asked = request as FetchRequest;
   const maxBytes = Math.min(asked.maxBytes, bytesMax);
   return { ...asked, maxBytes, minBytes: Math.min(asked.minBytes, maxBytes) };
@@ -78,7 +85,7 @@ function bytesWaitMs(
   if (apiKey === produceRequest.apiKey) {
     return quotas.record('producer_byte_rate', context, context.requestBytes);
   }
-  if (apiKey !== fetchRequest.apiKey || outcome.kind !== 'response') return 0;
+  if (!isFetch(apiKey) || outcome.kind !== 'response') return 0;
   return quotas.record('consumer_byte_rate', context, recordBytesOf(outcome.message));
 }
 

@@ -43,11 +43,12 @@ const guards = {
  */
 export function guardedRoutes<Services extends NodeServices>(
   routes: readonly Route<Services>[],
-  listener: keyof typeof guards,
+  guardSet: keyof typeof guards | readonly Guard[],
   authorizer: Authorizer | undefined,
 ): readonly Route<Services>[] {
   if (authorizer === undefined) return routes;
-  const byKey = new Map(guards[listener].map((guard) => [guard.apiKey, guard]));
+  const chosen = typeof guardSet === 'string' ? guards[guardSet] : guardSet;
+  const byKey = new Map(chosen.map((guard) => [guard.apiKey, guard]));
   return routes.map((route) => {
     const guard = byKey.get(route.api.key);
     if (guard === undefined) throw new AssertionError(`${route.api.name} has a guard`);

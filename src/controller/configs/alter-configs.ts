@@ -16,6 +16,7 @@ import {
   noError,
   RECORDS_PER_REQUEST_MAX,
 } from '../controller-context.ts';
+import { isConfigResourceType } from '../features/share-version.ts';
 import { MetadataDelta } from '../image/metadata-delta.ts';
 import { configOverrides, configResourceTypes } from '../image/metadata-image.ts';
 import {
@@ -29,6 +30,7 @@ import { topicConfigs } from '../schemas/topic-configs.ts';
 import { topicNameProblem } from '../topics/topic-name.ts';
 import { validateBrokerConfigs } from './broker-config-validation.ts';
 import { parseConfigList } from './config-definition.ts';
+import { validateGroupConfigs } from './group-config-validation.ts';
 import { topicConfigDefault, validateTopicConfigs } from './topic-config-validation.ts';
 
 interface ConfigResource {
@@ -100,7 +102,7 @@ function alterAll<C>(
   const responses = request.resources.map(({ resourceType, resourceName, configs }) => {
     const resource = { resourceType, resourceName };
     const changes =
-      resourceProblem(resourceType, duplicates.has(keyOf(resource))) ??
+      resourceProblem(ctx, resourceType, duplicates.has(keyOf(resource))) ??
       changesOf(resource, configs);
     const outcome = 'errorCode' in changes ? changes : decide(ctx, resource, changes);
     const { errorCode, message } = 'errorCode' in outcome ? outcome : noError;
@@ -113,8 +115,12 @@ function alterAll<C>(
   };
 }
 
-function resourceProblem(resourceType: number, isRepeated: boolean): ApiError | undefined {
-  if (!Object.values<number>(configResourceTypes).includes(resourceType)) {
+function resourceProblem(
+  { image }: ControllerContext,
+  resourceType: number,
+  isRepeated: boolean,
+): ApiError | undefined {
+  if (!isConfigResourceType(image, resourceType)) {
     return apiError('UNSUPPORTED_VERSION', `Unknown resource type ${resourceType}.`);
   }
   if (!isRepeated) return undefined;
@@ -173,6 +179,8 @@ function validateResource(
       return topicProblem(ctx, resourceName, after);
     case configResourceTypes.BROKER:
       return brokerProblem(ctx, resourceName) ?? validateBrokerConfigs(ctx, resourceName, changed);
+    case configResourceTypes.GROUP:
+      return validateGroupConfigs(resourceName, after, ctx.settings.staticConfigs);
     case configResourceTypes.CLIENT_METRICS:
       return clientMetricsProblem(resourceName, after);
     default:

@@ -22,13 +22,14 @@ import {
   MINIMUM_METADATA_VERSION,
   metadataVersionName,
 } from './metadata-version.ts';
+import { shareVersion } from './share-version.ts';
 import { isMigrationInProgress } from './zk-migration.ts';
 
 const metadataVersion = 'metadata.version';
 /** Kafka's `FeatureUpdate.UpgradeType`. */
 const upgradeTypes = { upgrade: 1, safeDowngrade: 2, unsafeDowngrade: 3 } as const;
 
-/** Handles UpdateFeatures (57, KIP-584): changes the level of `metadata.version`, the only feature in Kafka 3.8. */
+/** Handles UpdateFeatures (57, KIP-584): changes the level of `metadata.version` or `share.version`. */
 export function updateFeatures(
   ctx: ControllerContext,
   request: UpdateFeaturesRequest,
@@ -113,6 +114,10 @@ function supportProblem(
   feature: string,
   level: number,
 ): string | undefined {
+  if (feature === shareVersion.name) {
+    const range = { ...noRange, maxSupportedVersion: shareVersion.maxVersion };
+    return rangeProblem(`Local controller ${settings.nodeId}`, range, level);
+  }
   const local = feature === metadataVersion ? localRange : noRange;
   const own = rangeProblem(`Local controller ${settings.nodeId}`, local, level);
   if (own !== undefined) return own;

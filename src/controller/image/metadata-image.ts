@@ -88,6 +88,7 @@ export const configResourceTypes = {
   BROKER: 4,
   BROKER_LOGGER: 8,
   CLIENT_METRICS: 16,
+  GROUP: 32,
 } as const;
 
 /** Overrides by `configResourceKey`. Resources without overrides are absent. */

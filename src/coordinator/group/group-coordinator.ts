@@ -41,6 +41,11 @@ export class GroupCoordinator implements Coordinator {
     this.#scheduleExpiration();
   }
 
+  /** For share groups, which live in the same shards but load their code later. */
+  get runtime(): GroupRuntime {
+    return this.#runtime;
+  }
+
   partitionFor(groupId: string): number {
     return this.#runtime.partitionFor(groupId);
   }

@@ -222,6 +222,7 @@ function checkTransactionalCommit(
   groupId: string,
   member: { memberId: string; groupInstanceId: string | null; generationId: number },
 ): ErrorCode {
+  if (shard.shareGroups.has(groupId)) return 'GROUP_ID_NOT_FOUND';
   const consumerGroup = shard.consumerGroups.get(groupId);
   if (consumerGroup === undefined) {
     return shard.validateTransactionalCommit(shard.getOrCreate(groupId), member);
@@ -237,6 +238,7 @@ function checkCommit(
   apiVersion: number,
 ): ErrorCode {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch: generationId } = request;
+  if (shard.shareGroups.has(groupId)) return 'GROUP_ID_NOT_FOUND';
   const consumerGroup = shard.consumerGroups.get(groupId);
   if (consumerGroup !== undefined) {
     return commitError(consumerGroup, { memberId, generationId }, apiVersion);

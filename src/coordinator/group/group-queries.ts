@@ -19,6 +19,8 @@ type DescribedGroup = NonNullable<MessageInput<typeof describeGroupsResponse>['g
 
 /** ListGroups, DescribeGroups and DeleteGroups. */
 export class GroupQueries {
+  /** Set when share groups are turned on. It also deletes the group's state at the share coordinator. */
+  deleteShareGroup: ((groupId: string) => Promise<ErrorCode>) | undefined;
   readonly #runtime: GroupRuntime;
 
   constructor(runtime: GroupRuntime) {
@@ -81,6 +83,8 @@ export class GroupQueries {
     return new Promise((answer) => {
       const shard = this.#runtime.shardFor(groupId);
       if (shard.kind === 'refusal') return answer(shard.errorCode);
+      if (shard.shareGroups.has(groupId))
+        return answer(this.deleteShareGroup?.(groupId) ?? 'UNSUPPORTED_VERSION');
       this.#runtime.decide(groupId, (decision) => {
         const errorCode = shard.cleanup.deleteGroup(decision, groupId);
         if (errorCode !== 'NONE') return answer(errorCode);
@@ -103,7 +107,13 @@ function listedGroups(shard: GroupShard) {
     groupState: state as string,
     groupType: 'consumer',
   }));
-  return [...classic, ...consumer];
+  const share = Array.from(shard.shareGroups.values(), ({ groupId, state }) => ({
+    groupId,
+    protocolType: 'share',
+    groupState: state as string,
+    groupType: 'share',
+  }));
+  return [...classic, ...consumer, ...share];
 }
 
 function describeGroup(group: ClassicGroup): DescribedGroup {

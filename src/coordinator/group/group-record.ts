@@ -11,6 +11,12 @@ import {
 } from '../../protocol/schemas/records/offset-commit.ts';
 import type { StoredRecord } from '../runtime/coordinator-log.ts';
 import {
+  decodeShareGroupRecord,
+  encodeShareGroupRecord,
+  isShareGroupRecord,
+  type ShareGroupRecord,
+} from '../share/share-group-record.ts';
+import {
   type ConsumerRecord,
   decodeConsumerRecord,
   encodeConsumerRecord,
@@ -34,7 +40,8 @@ export type GroupRecord =
       readonly groupId: string;
       readonly value: GroupMetadata | null;
     }
-  | ConsumerRecord;
+  | ConsumerRecord
+  | ShareGroupRecord;
 
 // Kafka 3.8 writes these versions with every metadata.version of KRaft (KIP-211, KIP-345). We also read older ones.
 const offsetKeyVersion = 1;
@@ -46,6 +53,7 @@ export function groupMetadataRecord(groupId: string, value: GroupMetadata | null
 }
 
 export function encodeGroupRecord(record: GroupRecord): StoredRecord {
+  if (isShareGroupRecord(record)) return encodeShareGroupRecord(record);
   if (isConsumerRecord(record)) return encodeConsumerRecord(record);
   if (record.kind === 'group-metadata') {
     const { groupId, value } = record;
@@ -87,7 +95,7 @@ export function decodeGroupRecord({ key, value }: StoredRecord): GroupRecord | u
         : decodeMessage(groupMetadataValue, versionOf(value), value.subarray(2));
     return groupMetadataRecord(group, decoded);
   }
-  return decodeConsumerRecord({ key, value });
+  return decodeConsumerRecord({ key, value }) ?? decodeShareGroupRecord({ key, value });
 }
 
 function encodeOffset(value: OffsetCommitValue): Uint8Array {

@@ -7,10 +7,13 @@ import type { SyncGroupRequest } from '../../protocol/schemas/14-sync-group.ts';
 import type { ConsumerGroupHeartbeatRequest } from '../../protocol/schemas/68-consumer-group-heartbeat.ts';
 import type { CoordinatorShard } from '../runtime/coordinator-type.ts';
 import type { Caller } from '../runtime/shard-context.ts';
+import { replayShareGroup, type ShareGroup } from '../share/share-group.ts';
+import { isShareGroupRecord } from '../share/share-group-record.ts';
 import { ClassicGroup } from './classic-group.ts';
 import { ClassicMembers } from './consumer/classic-members.ts';
 import { groupTombstones } from './consumer/consumer-group.ts';
 import { ConsumerGroups, type ConsumerHeartbeatResponse } from './consumer/consumer-groups.ts';
+import { GroupError } from './consumer/group-error.ts';
 import { GroupCleanup } from './group-cleanup.ts';
 import type { GroupContext, GroupDecision } from './group-context.ts';
 import {
@@ -36,6 +39,7 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
   readonly kind = 'shard';
   readonly groups = new Map<string, ClassicGroup>();
   readonly consumerGroups: ConsumerGroups;
+  readonly shareGroups = new Map<string, ShareGroup>();
   readonly offsets: OffsetStore;
   readonly replicated = new ReplicatedOffsets();
   readonly cleanup: GroupCleanup;
@@ -73,6 +77,10 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
         return;
       }
       default: {
+        if (isShareGroupRecord(record)) {
+          replayShareGroup(this.shareGroups, record);
+          return;
+        }
         // A classic group without members only holds offsets. It has no record.
         if (record.value !== null) this.groups.delete(record.groupId);
         this.consumerGroups.replay(record);
@@ -127,6 +135,10 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
       groupMaxSessionTimeoutMs < sessionTimeoutMs
     ) {
       answer(joinFailure('INVALID_SESSION_TIMEOUT', memberId));
+      return;
+    }
+    if (this.shareGroups.has(groupId)) {
+      answer(joinFailure('INCONSISTENT_GROUP_PROTOCOL', memberId));
       return;
     }
     const consumerGroup = this.consumerGroups.get(groupId);
@@ -283,6 +295,9 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
     caller: Caller,
   ): ConsumerHeartbeatResponse {
     const { groupId, memberEpoch } = request;
+    if (this.shareGroups.has(groupId)) {
+      throw new GroupError('GROUP_ID_NOT_FOUND', `Group ${groupId} is not a consumer group.`);
+    }
     const records: GroupRecord[] = [];
     const classic = this.groups.get(groupId);
     const isJoin = memberEpoch === 0;

@@ -13,23 +13,28 @@ import {
   incrementalAlterConfigsResponse,
 } from '../../../protocol/schemas/44-incremental-alter-configs.ts';
 import type { Access } from '../access.ts';
-import { clusterDenied, type Guard, guard, passAllowed, topicDenied } from '../guard.ts';
+import { type Guard, guard, passAllowed } from '../guard.ts';
 
 interface ConfigResource {
   readonly resourceType: number;
   readonly resourceName: string;
 }
 
-/** Configs of topics need a right for the topic. All others need a right for the cluster. */
+/** Configs of a topic or group need a right for it. All others need a right for the cluster. */
+const owners = new Map<number, 'TOPIC' | 'GROUP'>([
+  [configResourceTypes.TOPIC, 'TOPIC'],
+  [configResourceTypes.GROUP, 'GROUP'],
+]);
+
 function splitResources<R extends ConfigResource>(
   access: Access,
   resources: readonly R[],
   operation: 'DESCRIBE_CONFIGS' | 'ALTER_CONFIGS',
 ) {
-  const mayUse = ({ resourceType, resourceName }: R) =>
-    resourceType === configResourceTypes.TOPIC
-      ? access.may(operation, 'TOPIC', resourceName)
-      : access.mayCluster(operation);
+  const mayUse = ({ resourceType, resourceName }: R) => {
+    const owner = owners.get(resourceType);
+    return owner ? access.may(operation, owner, resourceName) : access.mayCluster(operation);
+  };
   const allowed = new Set(resources.filter(mayUse));
   return {
     allowed: resources.filter((each) => allowed.has(each)),
@@ -38,7 +43,7 @@ function splitResources<R extends ConfigResource>(
 }
 
 function refusal({ resourceType, resourceName }: ConfigResource) {
-  const error = resourceType === configResourceTypes.TOPIC ? topicDenied : clusterDenied;
+  const error = `${owners.get(resourceType) ?? 'CLUSTER'}_AUTHORIZATION_FAILED` as const;
   const errorCode = errorCodeOf(error);
   return { errorCode, errorMessage: defaultErrorMessage(error), resourceType, resourceName };
 }

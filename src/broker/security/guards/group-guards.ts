@@ -184,7 +184,7 @@ const findCoordinator = guard(findCoordinatorRequest, findCoordinatorResponse, (
 });
 
 /** Replaces the rights that handlers return, which are all, by those of the client. */
-function withGroupRights<
+export function withGroupRights<
   Group extends {
     readonly groupId?: string | undefined;
     readonly authorizedOperations?: number | undefined;
