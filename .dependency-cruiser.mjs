@@ -23,7 +23,7 @@ const never = {
 /** Folders inside a zone, from the top. A folder imports values only from itself and lower ones. */
 const rooms = {
   broker: [['handlers', 'migration'], ['replication', 'zookeeper'], ['metadata'], ['network', 'config']],
-  client: [['producer', 'consumer'], ['admin'], ['connection']],
+  client: [['share'], ['producer', 'consumer'], ['admin'], ['connection']],
   streams: [['test-driver', 'observer'], ['tasks'], ['dsl'], ['topology'], ['state'], ['records']],
   zookeeper: [['server', 'client'], ['ensemble'], ['tree'], ['wire']],
 };

@@ -7,12 +7,14 @@ import type { JoptOption } from './parsers/jopt-parser.ts';
 import { programs } from './programs.ts';
 
 const withoutBroker = /^(jps|zookeeper-.*|kafka-(dump-log|metadata-shell|server-.*|storage)\.sh)$/;
+/** Kafka 3.8.0 has no tools for share groups. `share-session.test.ts` compares ours with those of 4.4.0. */
+const isCompared = (name: string) => !withoutBroker.test(name) && !name.includes('-share-');
 const optionsOfTools = Object.fromEntries(
   Object.entries({
     ...optionsByTool,
     'kafka-e2e-latency.sh': [],
     'kafka-metadata-quorum.sh': dynamicQuorumSpec,
-  }).filter(([name]) => !withoutBroker.test(name)),
+  }).filter(([name]) => isCompared(name)),
 );
 /** These options print a text, or are for ZooKeeper. */
 const localOption = /^--(help|version|zookeeper|zk-tls-config-file|authorizer(-properties)?)$/;
@@ -30,7 +32,7 @@ function usesOf(spec: readonly JoptOption[] | ArgparseSpec): readonly (readonly 
 const commands = readActions().flat();
 
 test('actions.txt has each tool that talks to a broker', () => {
-  const tools = Object.keys(programs).filter((name) => !withoutBroker.test(name));
+  const tools = Object.keys(programs).filter(isCompared);
   expect(new Set(Object.keys(optionsOfTools))).toEqual(new Set(tools));
   expect(new Set(commands.map(({ name }) => name))).toEqual(new Set(tools));
 });

@@ -6,7 +6,10 @@ import type {
   ConfigResourceType,
 } from '../client/admin/admin-types.ts';
 import { ConfigAdmin } from '../client/admin/config-admin.ts';
+import { ControllerAdmin } from '../client/admin/controller-admin.ts';
+import { GroupAdmin } from '../client/admin/group-admin.ts';
 import { TimeoutError } from '../client/connection/client-errors.ts';
+import { shareFetchRequest } from '../protocol/schemas/78-share-fetch.ts';
 import { withAdmin } from './admin-tool.ts';
 import { alterClient, describeClients } from './configs/client-configs.ts';
 import { readConfigChanges } from './configs/config-changes.ts';
@@ -49,6 +52,7 @@ async function run(call: JoptCall): Promise<ExitCode> {
       return;
     }
     const { entity } = target;
+    if (entity.type === 'group') await requireGroupConfigs(admin);
     if (options.has('alter')) await alter(call, admin, entity);
     else await describe(call, admin, entity);
   });
@@ -72,6 +76,15 @@ function onError(error: unknown, { ctx, output, usage }: ErrorCall): ExitCode {
       : `java.util.concurrent.ExecutionException: ${describeError(error)}`;
   output.err(text);
   return 1;
+}
+
+/** Without this check, the broker's error would only say that the request is malformed. */
+async function requireGroupConfigs(admin: Admin): Promise<void> {
+  const { versions } = await admin.retry('describeConfigs', () => admin.client.anyConnection());
+  if (admin instanceof ControllerAdmin || versions.has(shareFetchRequest.apiKey)) return;
+  throw invalid(
+    'Groups have settings only after: kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature share.version=1',
+  );
 }
 
 async function alter(call: JoptCall, admin: Admin, entity: ConfigEntity): Promise<void> {
@@ -127,12 +140,15 @@ async function describe(
 async function namesOf(admin: Admin, { type, name }: ConfigEntity): Promise<readonly string[]> {
   if (name !== undefined) return [name];
   if (type === 'topic') return (await admin.listTopics()).map((topic) => topic.name);
+  if (type === 'group')
+    return (await new GroupAdmin(admin).list(['share'])).map(({ groupId }) => groupId);
   const ids = (await admin.brokers()).map(({ id }) => String(id));
   return type === 'broker' ? [...ids, ''] : ids;
 }
 
 function isDynamicOf(resource: ConfigResource): (entry: ConfigEntry) => boolean {
   const sources: Readonly<Record<ConfigResourceType, string>> = {
+    group: 'DYNAMIC_GROUP_CONFIG',
     topic: 'DYNAMIC_TOPIC_CONFIG',
     broker: resource.name === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : 'DYNAMIC_BROKER_CONFIG',
     'broker-logger': 'DYNAMIC_BROKER_LOGGER_CONFIG',

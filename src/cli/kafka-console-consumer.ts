@@ -7,11 +7,8 @@ import { withSecurityFiles } from '../client/connection/security-files.ts';
 import type { Consumer } from '../client/consumer/consumer.ts';
 import type { PartitionRecords } from '../client/consumer/consumer-types.ts';
 import type { DecodedRecord } from '../protocol/records/record-iterator.ts';
-import {
-  createMessageFormatter,
-  type MessageFormatter,
-  replacementOf,
-} from './console/message-formatter.ts';
+import { invalidProperty, readFormatter } from './console/formatter-options.ts';
+import type { MessageFormatter } from './console/message-formatter.ts';
 import { type JoptCall, joptProgram } from './jopt-tool.ts';
 import { consoleConsumerOptions } from './options/console-consumer-options.ts';
 import type { JoptOptionSet } from './parsers/jopt-parser.ts';
@@ -33,30 +30,6 @@ export const kafkaConsoleConsumer: Program = joptProgram({
   run,
 });
 
-/** Creates the formatter that `--formatter` names. Exits if the class does not exist. */
-function readFormatter(
-  { ctx, options, output, usage }: JoptCall,
-  properties: Readonly<Record<string, string>>,
-): MessageFormatter {
-  const named = options.valueOf('formatter') ?? '';
-  const replacement = replacementOf(named);
-  if (replacement !== undefined) {
-    output.err(
-      `WARNING: ${named} is deprecated and will be removed in the next major release. Please use ${replacement} instead`,
-    );
-  }
-  const formatter = createMessageFormatter(replacement ?? named, {
-    properties,
-    reportUnknownDeserializer(className) {
-      const time = formatLogTime(ctx.clock.nowMs());
-      output.err(
-        `[${time}] ERROR Unable to instantiate a deserializer from ${className} (org.apache.kafka.tools.consumer.DefaultMessageFormatter)\njava.lang.ClassNotFoundException: ${className}`,
-      );
-    },
-  });
-  return formatter ?? usage.exit(named);
-}
-
 interface Start {
   readonly kind: 'offset' | 'earliest' | 'latest';
   readonly offset: number;
@@ -67,12 +40,7 @@ async function run(call: JoptCall): Promise<ExitCode> {
   checkArguments(call);
   const start = readStart(call);
   const properties = await readProperties(call, start);
-  const formatFile = options.valueOf('formatter-config');
-  const format = readFormatter(call, {
-    ...(await readPropertiesFile(ctx, formatFile)),
-    ...deserializers(options),
-    ...parseKeyValues(options.valuesOf('property'), invalidProperty),
-  });
+  const format = await readFormatter(call, 'property');
   try {
     const consumer = toolConsumer(
       clientPorts(ctx, output),
@@ -185,15 +153,6 @@ function offsetReset(
     );
   }
   return {};
-}
-
-function deserializers(options: JoptOptionSet): Record<string, string> {
-  const found: Record<string, string> = {};
-  for (const kind of ['key', 'value']) {
-    const name = options.valueOf(`${kind}-deserializer`);
-    if (name !== undefined) found[`${kind}.deserializer`] = name;
-  }
-  return found;
 }
 
 async function subscribe(options: JoptOptionSet, consumer: Consumer, start: Start): Promise<void> {
@@ -311,9 +270,4 @@ function consumeTimeout(): JavaError {
 
 function isTimeout(error: unknown): boolean {
   return error instanceof JavaError && error.javaName.endsWith('.TimeoutException');
-}
-
-function invalidProperty(word: string): JavaError {
-  const javaName = 'java.lang.IllegalArgumentException';
-  return new JavaError(javaName, `Invalid command line properties: '${word}'`);
 }

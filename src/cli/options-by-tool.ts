@@ -4,6 +4,7 @@ import { clusterSpec } from './options/cluster-options.ts';
 import { configsOptions } from './options/configs-options.ts';
 import { consoleConsumerOptions } from './options/console-consumer-options.ts';
 import { consoleProducerOptions } from './options/console-producer-options.ts';
+import { consoleShareConsumerOptions } from './options/console-share-consumer-options.ts';
 import { consumerGroupsOptions } from './options/consumer-groups-options.ts';
 import { consumerPerfTestOptions } from './options/consumer-perf-test-options.ts';
 import { deleteRecordsOptions } from './options/delete-records-options.ts';
@@ -16,6 +17,7 @@ import { metadataShellSpec } from './options/metadata-shell-options.ts';
 import { producerPerfTestSpec } from './options/producer-perf-test-options.ts';
 import { metadataQuorumSpec } from './options/quorum-options.ts';
 import { reassignPartitionsOptions } from './options/reassign-partitions-options.ts';
+import { shareGroupsOptions } from './options/share-groups-options.ts';
 import { storageSpec } from './options/storage-options.ts';
 import { streamsResetOptions } from './options/streams-reset-options.ts';
 import { topicsOptions } from './options/topics-options.ts';
@@ -31,6 +33,7 @@ export const optionsByTool: Readonly<Record<string, readonly JoptOption[] | Argp
   'kafka-configs.sh': configsOptions,
   'kafka-console-consumer.sh': consoleConsumerOptions,
   'kafka-console-producer.sh': consoleProducerOptions,
+  'kafka-console-share-consumer.sh': consoleShareConsumerOptions,
   'kafka-consumer-groups.sh': consumerGroupsOptions,
   'kafka-consumer-perf-test.sh': consumerPerfTestOptions,
   'kafka-delete-records.sh': deleteRecordsOptions,
@@ -43,6 +46,7 @@ export const optionsByTool: Readonly<Record<string, readonly JoptOption[] | Argp
   'kafka-metadata-shell.sh': metadataShellSpec,
   'kafka-producer-perf-test.sh': producerPerfTestSpec,
   'kafka-reassign-partitions.sh': reassignPartitionsOptions,
+  'kafka-share-groups.sh': shareGroupsOptions,
   'kafka-storage.sh': storageSpec,
   'kafka-streams-application-reset.sh': streamsResetOptions,
   'kafka-topics.sh': topicsOptions,

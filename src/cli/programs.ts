@@ -12,6 +12,8 @@ export const programs: Readonly<Record<string, () => Promise<Program>>> = {
     (await import('./kafka-console-consumer.ts')).kafkaConsoleConsumer,
   'kafka-console-producer.sh': async () =>
     (await import('./kafka-console-producer.ts')).kafkaConsoleProducer,
+  'kafka-console-share-consumer.sh': async () =>
+    (await import('./kafka-console-share-consumer.ts')).kafkaConsoleShareConsumer,
   'kafka-consumer-groups.sh': async () =>
     (await import('./kafka-consumer-groups.ts')).kafkaConsumerGroups,
   'kafka-consumer-perf-test.sh': async () =>
@@ -35,6 +37,7 @@ export const programs: Readonly<Record<string, () => Promise<Program>>> = {
     (await import('./kafka-reassign-partitions.ts')).kafkaReassignPartitions,
   'kafka-server-start.sh': async () => (await import('./kafka-server-start.ts')).kafkaServerStart,
   'kafka-server-stop.sh': async () => (await import('./kafka-server-stop.ts')).kafkaServerStop,
+  'kafka-share-groups.sh': async () => (await import('./kafka-share-groups.ts')).kafkaShareGroups,
   'kafka-storage.sh': async () => (await import('./kafka-storage.ts')).kafkaStorage,
   'kafka-streams-application-reset.sh': async () =>
     (await import('./kafka-streams-application-reset.ts')).kafkaStreamsApplicationReset,

@@ -20,9 +20,11 @@ const entityTypes = [
   'ips',
   'broker-loggers',
   'client-metrics',
+  'groups',
 ];
 const supported: Readonly<Record<string, ConfigResourceType>> = {
   topics: 'topic',
+  groups: 'group',
   brokers: 'broker',
   'broker-loggers': 'broker-logger',
 };

@@ -2,10 +2,16 @@ import type { PartitionRecords } from '../../client/consumer/consumer-types.ts';
 import type { DecodedRecord } from '../../protocol/records/record-iterator.ts';
 import { type Deserializer, findDeserializer } from './deserializers.ts';
 
+/** Where a record comes from. Only share groups count deliveries. */
+export interface RecordOrigin extends Omit<PartitionRecords, 'records'> {
+  readonly deliveryCount?: number;
+}
+
 export interface RecordFormat {
   readonly printsTimestamp: boolean;
   readonly printsKey: boolean;
   readonly printsOffset: boolean;
+  readonly printsDelivery: boolean;
   readonly printsPartition: boolean;
   readonly printsHeaders: boolean;
   readonly printsValue: boolean;
@@ -42,6 +48,7 @@ export function readRecordFormat(
     printsTimestamp: isSet('print.timestamp', false),
     printsKey: isSet('print.key', false),
     printsOffset: isSet('print.offset', false),
+    printsDelivery: isSet('print.delivery', false),
     printsPartition: isSet('print.partition', false),
     printsHeaders: isSet('print.headers', false),
     printsValue: isSet('print.value', true),
@@ -58,7 +65,7 @@ export function readRecordFormat(
 /** Formats one record for standard output. */
 export function formatRecord(
   format: RecordFormat,
-  part: PartitionRecords,
+  part: RecordOrigin,
   record: DecodedRecord,
 ): Uint8Array {
   const fields: (Uint8Array | string)[][] = [];
@@ -72,6 +79,7 @@ export function formatRecord(
   }
   if (format.printsPartition) fields.push([`Partition:${part.partition}`]);
   if (format.printsOffset) fields.push([`Offset:${record.offset}`]);
+  if (format.printsDelivery) fields.push([`Delivery:${part.deliveryCount ?? 'NOT_PRESENT'}`]);
   if (format.printsHeaders) fields.push(formatHeaders(format, record));
   if (format.printsKey) fields.push(shown(record.key, keyDeserializer));
   if (format.printsValue) fields.push(shown(record.value, valueDeserializer));

@@ -1,11 +1,10 @@
-import type { PartitionRecords } from '../../client/consumer/consumer-types.ts';
 import type { DecodedRecord } from '../../protocol/records/record-iterator.ts';
-import { formatRecord, readRecordFormat } from './default-formatter.ts';
+import { formatRecord, type RecordOrigin, readRecordFormat } from './default-formatter.ts';
 import { formatGroupMetadata, formatOffsetCommit, formatTransaction } from './log-formatters.ts';
 
 /** Turns a record into what the console consumer prints. Undefined prints nothing. */
 export type MessageFormatter = (
-  part: PartitionRecords,
+  part: RecordOrigin,
   record: DecodedRecord,
 ) => Uint8Array | string | undefined;
 
@@ -17,7 +16,7 @@ export interface FormatterOptions {
 
 const defaultFormatter = ({ properties, reportUnknownDeserializer }: FormatterOptions) => {
   const format = readRecordFormat(properties, reportUnknownDeserializer);
-  return (part: PartitionRecords, record: DecodedRecord) => formatRecord(format, part, record);
+  return (part: RecordOrigin, record: DecodedRecord) => formatRecord(format, part, record);
 };
 
 const tools = 'org.apache.kafka.tools.consumer.';

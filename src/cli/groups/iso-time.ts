@@ -1,3 +1,4 @@
+import { isoDurationMs } from '../../base/iso-duration.ts';
 import { JavaError } from '../tool.ts';
 
 /**
@@ -40,14 +41,8 @@ function parseError(message: string): JavaError {
 
 /** Parses `PnDTnHnMnS` and returns milliseconds. Throws JavaError. */
 export function parseDuration(text: string): number {
-  const match =
-    /^([+-]?)P(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(text);
-  if (match === null || text.length < 3) {
-    const javaName = 'java.time.format.DateTimeParseException';
-    throw new JavaError(javaName, 'Text cannot be parsed to a Duration');
-  }
-  const [, sign, days = 0, hours = 0, minutes = 0, seconds = 0] = match;
-  const hoursInAll = Number(days) * 24 + Number(hours);
-  const milliseconds = ((hoursInAll * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000;
-  return sign === '-' ? -milliseconds : milliseconds;
+  const milliseconds = isoDurationMs(text);
+  if (milliseconds !== undefined) return milliseconds;
+  const javaName = 'java.time.format.DateTimeParseException';
+  throw new JavaError(javaName, 'Text cannot be parsed to a Duration');
 }

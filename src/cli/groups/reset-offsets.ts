@@ -1,7 +1,6 @@
 import { formatLogTime } from '../../base/log-time.ts';
 import { type Admin, specialTimestamps } from '../../client/admin/admin.ts';
 import { ClientError } from '../../client/connection/client-errors.ts';
-import type { CommittedOffset } from '../../client/connection/group-coordinator-client.ts';
 import {
   formatTopicPartition,
   type TopicPartition,
@@ -19,7 +18,7 @@ type NewOffset = TopicPartition & { readonly offset: number };
 /** Runs `--reset-offsets`: plans new offsets, and commits them with `--execute`. */
 export async function resetOffsets(call: JoptCall, clients: GroupClients): Promise<void> {
   const { options, output } = call;
-  const { groups } = clients;
+  const { admin, groups } = clients;
   const names = options.has('all-groups')
     ? (await groups.list()).map(({ groupId }) => groupId)
     : [...new Set(options.valuesOf('group'))];
@@ -32,7 +31,10 @@ export async function resetOffsets(call: JoptCall, clients: GroupClients): Promi
       );
       continue;
     }
-    const offsets = await planOffsets(call, clients, name).catch(rethrowAsRuntimeException);
+    const offsets = await groups
+      .offsets(name)
+      .then((committed) => planOffsets(call, admin, name, committed))
+      .catch(rethrowAsRuntimeException);
     if (options.has('execute')) await groups.alterOffsets(name, offsets);
     planned.push([name, offsets]);
   }
@@ -91,13 +93,14 @@ function printCsv(
   output.out();
 }
 
-async function planOffsets(
+/** Returns the offsets that the options ask for. */
+export async function planOffsets(
   call: JoptCall,
-  { admin, groups }: GroupClients,
+  admin: Admin,
   group: string,
+  committed: readonly NewOffset[],
 ): Promise<readonly NewOffset[]> {
   const { options } = call;
-  const committed = await groups.offsets(group);
   const fromFile = options.valueOf('from-file');
   if (fromFile !== undefined) {
     const lines = parseOffsetLines(await readFileAsString(call.ctx, fromFile));
@@ -113,7 +116,7 @@ async function planOffsets(
 async function choosePartitions(
   { options, usage }: JoptCall,
   admin: Admin,
-  committed: readonly CommittedOffset[],
+  committed: readonly NewOffset[],
 ): Promise<readonly TopicPartition[]> {
   if (options.has('all-topics')) {
     return committed.map(({ topic, partition }) => ({ topic, partition }));
@@ -126,7 +129,7 @@ interface Plan {
   readonly call: JoptCall;
   readonly admin: Admin;
   readonly partitions: readonly TopicPartition[];
-  readonly committed: readonly CommittedOffset[];
+  readonly committed: readonly NewOffset[];
 }
 
 async function planScenario(options: JoptOptionSet, plan: Plan): Promise<readonly NewOffset[]> {

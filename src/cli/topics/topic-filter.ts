@@ -2,7 +2,11 @@ import type { JoptOptionSet } from '../parsers/jopt-parser.ts';
 import { javaPattern } from '../text/java-pattern.ts';
 import { JavaError } from '../tool.ts';
 
-const internalTopics: ReadonlySet<string> = new Set(['__consumer_offsets', '__transaction_state']);
+const internalTopics: ReadonlySet<string> = new Set([
+  '__consumer_offsets',
+  '__transaction_state',
+  '__share_group_state',
+]);
 
 export interface NamedTopic {
   readonly name: string;

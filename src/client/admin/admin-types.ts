@@ -1,7 +1,7 @@
 import type { BrokerError } from '../connection/client-errors.ts';
 import type { TopicPartition } from '../connection/topic-partition.ts';
 
-export type ConfigResourceType = 'topic' | 'broker' | 'broker-logger';
+export type ConfigResourceType = 'topic' | 'broker' | 'broker-logger' | 'group';
 
 export interface ConfigResource {
   readonly type: ConfigResourceType;
@@ -19,6 +19,7 @@ export const configSources = [
   'DEFAULT_CONFIG',
   'DYNAMIC_BROKER_LOGGER_CONFIG',
   'DYNAMIC_CLIENT_METRICS_CONFIG',
+  'DYNAMIC_GROUP_CONFIG',
 ] as const;
 export type ConfigSource = (typeof configSources)[number];
 

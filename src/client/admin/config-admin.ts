@@ -18,6 +18,7 @@ const resourceTypes: Readonly<Record<ConfigResourceType, number>> = {
   topic: 2,
   broker: 4,
   'broker-logger': 8,
+  group: 32,
 };
 const setOperation = 0;
 const deleteOperation = 1;
@@ -108,7 +109,7 @@ export class ConfigAdmin {
     request: { readonly resource: ConfigResource; readonly message: MessageInput<Q> },
   ): Promise<MessageOf<S>> {
     const { resource, message } = request;
-    if (resource.type === 'topic' || resource.name === '')
+    if (resource.type === 'topic' || resource.type === 'group' || resource.name === '')
       return this.#admin.call(apiName, call, message);
     return this.#admin.retry(apiName, async () => {
       await this.#admin.refreshNodes();

@@ -51,8 +51,10 @@ export class GroupAdmin {
     this.#admin = admin;
   }
 
-  /** Lists the consumer groups of all coordinators. */
-  async list(): Promise<readonly GroupListing[]> {
+  /** Lists the groups of all coordinators, by default the consumer groups. */
+  async list(
+    protocolTypes: readonly string[] = ['consumer', ''],
+  ): Promise<readonly GroupListing[]> {
     const brokers = await this.#admin.brokers();
     const answers = await Promise.all(
       brokers.map(({ id: nodeId }) =>
@@ -66,7 +68,7 @@ export class GroupAdmin {
     );
     return answers
       .flat()
-      .filter(({ protocolType }) => protocolType === 'consumer' || protocolType === '')
+      .filter(({ protocolType }) => protocolTypes.includes(protocolType))
       .map(({ groupId, groupState, groupType }) => ({
         groupId,
         state: groupState,
