@@ -7,6 +7,7 @@ import { BrokerError, ClientError } from '../client/connection/client-errors.ts'
 import type { Group, Kafka, OffsetRange, Position, Quorum, Topic } from '../course/checks/kafka.ts';
 import { fail, ReadError, wait } from '../course/checks/verdict.ts';
 import { offsetsTopic, readCommits, readRecords } from './read-records.ts';
+import { readShareGroup } from './read-share-group.ts';
 
 /** Lends an admin client for one call. */
 export type WithAdmin = <T>(use: (admin: Admin) => Promise<T>) => Promise<T>;
@@ -23,6 +24,7 @@ export function kafkaView(withAdmin: WithAdmin): Kafka {
       ask(async (admin) => readRecords(admin, topic, await readOffsets(admin, topic), options)),
     groupIds: () => ask(listGroups),
     group: (id) => ask((admin) => findGroup(admin, id)),
+    shareGroup: (id) => ask((admin) => readShareGroup(admin, id)),
     positions: (group, topic) => ask((admin) => readPositions(admin, group, topic)),
     commits: (group) =>
       ask(async (admin) => {

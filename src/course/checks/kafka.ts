@@ -15,6 +15,7 @@ export interface Kafka {
   records(topic: string, options?: RecordOptions): Promise<readonly KafkaRecord[]>;
   groupIds(): Promise<readonly string[]>;
   group(id: string): Promise<Group>;
+  shareGroup(id: string): Promise<ShareGroup>;
   /** Returns the group's position in each partition of the topic. */
   positions(group: string, topic: string): Promise<readonly Position[]>;
   /** Returns the group's commits that `__consumer_offsets` still has, oldest first. */
@@ -79,6 +80,19 @@ export interface Group {
   /** Such as `Stable`, `Empty` or `PreparingRebalance`. */
   readonly state: string;
   readonly members: readonly Member[];
+}
+
+export interface ShareGroup {
+  readonly memberCount: number;
+  /** Includes the defaults. */
+  readonly settings: Readonly<Record<string, string | null>>;
+  /** The start offset and the lag are -1 before the first fetch. */
+  readonly positions: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    readonly startOffset: number;
+    readonly lag: number;
+  }[];
 }
 
 export interface Member {

@@ -1,0 +1,43 @@
+import { fail, type Lab, pass, passIf } from 'brokerlab/checks';
+
+export async function hasMembers(lab: Lab) {
+  const count = (await lab.kafka.shareGroup('workers')).memberCount;
+  return passIf(count >= 2, 'members', { count });
+}
+
+export async function isDoneUpTo(lab: Lab, { group, offset }: { group: string; offset: number }) {
+  const { positions } = await lab.kafka.shareGroup(group);
+  const start = Math.max(0, ...positions.map((each) => each.startOffset));
+  return passIf(start >= offset, 'start', { start });
+}
+
+/** The first `count` mails were sent once each, and nothing else was. */
+export async function sentOnce(lab: Lab, count: number) {
+  const sent = await valuesIn(lab, '~/sent.txt');
+  const expected = Array.from({ length: count }, (_, index) => `mail-${index + 1}`);
+  const twice = sent.find((mail, index) => sent.indexOf(mail) < index);
+  if (twice) return fail('twice', { mail: twice });
+  if (sent.includes('no-address')) return fail('undeliverable');
+  const missing = expected.find((mail) => !sent.includes(mail));
+  return missing ? fail('missing', { mail: missing }) : pass();
+}
+
+export async function isParked(lab: Lab) {
+  return (await valuesIn(lab, '~/dead.txt')).includes('no-address') ? pass() : fail('not-parked');
+}
+
+export async function wasRetried(lab: Lab) {
+  const count = (await valuesIn(lab, '~/attempts.txt')).filter((mail) => mail === 'mail-4').length;
+  return passIf(count >= 2, 'attempts', { count });
+}
+
+export async function allowsAttempts(lab: Lab) {
+  const { settings } = await lab.kafka.shareGroup('mailers');
+  const limit = Number(settings['share.delivery.count.limit']);
+  return passIf(limit >= 8, 'limit', { limit });
+}
+
+/** A line may also have the record's offset or delivery count. */
+async function valuesIn(lab: Lab, file: string): Promise<readonly string[]> {
+  return (await lab.machine().read(file)).match(/mail-\d+|no-address/g) ?? [];
+}
