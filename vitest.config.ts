@@ -62,6 +62,7 @@ const comparisons = interop(
   'same-answers',
   'same-decisions',
   'same-as-java',
+  'share-groups',
   'generated',
   'basics-programs',
   'production-programs',

@@ -16,7 +16,6 @@ import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.kafka.common.utils.Exit;
 
 /**
  * Runs Kafka's tools one after another in one JVM, because starting a JVM for each of a hundred
@@ -84,7 +83,6 @@ public final class ToolSession {
       }
     });
     System.setSecurityManager(new Exits());
-    Exit.setShutdownHookAdder((name, hook) -> { });
     ObjectMapper json = new ObjectMapper();
     try (Scanner lines = new Scanner(commands, StandardCharsets.UTF_8)) {
       while (lines.hasNextLine()) {
@@ -98,12 +96,21 @@ public final class ToolSession {
     Runtime.getRuntime().halt(0);
   }
 
+  /** Kafka 4 has moved some tools to another package. */
+  private static Class<?> classOf(String name) throws ClassNotFoundException {
+    try {
+      return Class.forName(name);
+    } catch (ClassNotFoundException moved) {
+      return Class.forName("org.apache.kafka.tools" + name.substring(name.lastIndexOf('.')));
+    }
+  }
+
   private static int run(JsonNode command) throws Exception {
     status = new CompletableFuture<>();
     System.setIn(new ByteArrayInputStream(command.get("stdin").asText().getBytes(StandardCharsets.UTF_8)));
     String[] args = new String[command.get("args").size()];
     for (int i = 0; i < args.length; i++) args[i] = command.get("args").get(i).asText();
-    Class<?> tool = Class.forName(command.get("main").asText());
+    Class<?> tool = classOf(command.get("main").asText());
     Thread thread = new Thread(() -> {
       try {
         tool.getMethod("main", String[].class).invoke(null, (Object) args);

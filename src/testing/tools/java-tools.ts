@@ -9,18 +9,19 @@ import type { ToolResult } from './tool-run.ts';
 
 const apache = join(projectRoot, 'bench', 'apache-kafka');
 
-/** The tools of Apache Kafka 3.8.0, which run one after another in one JVM. */
+/** The tools of Apache Kafka, which run one after another in one JVM. */
 export class JavaTools {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #answers: AsyncIterator<string>;
 
   /** Starts the JVM. The tools find their files in `folder`. */
-  constructor(folder: string) {
+  constructor(folder: string, release: '3.8.0' | '4.4.0' = '3.8.0') {
     const args = [
       '-Djava.security.manager=allow',
       '-XX:TieredStopAtLevel=1',
-      ...['-cp', join(projectRoot, '.cache', 'apache-kafka-3.8.0', 'libs', '*')],
+      ...['-cp', join(projectRoot, '.cache', `apache-kafka-${release}`, 'libs', '*')],
       `-Dlog4j.configuration=file:${join(apache, 'tools-log4j.properties')}`,
+      '-Dorg.slf4j.simpleLogger.defaultLogLevel=error',
       join(apache, 'ToolSession.java'),
     ];
     this.#child = spawn('java', args, { cwd: folder, stdio: ['pipe', 'pipe', 'inherit'] });
