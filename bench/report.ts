@@ -12,6 +12,7 @@ import type {
   SectionName,
 } from './results.ts';
 import { scalingSection } from './scaling.ts';
+import { shareGroupsSection } from './share-groups.ts';
 import { streamsOnDiskSection, streamsSection } from './streams.ts';
 import { streamsLimitsSection } from './streams-limits.ts';
 import { streamsRestoreSection } from './streams-restore.ts';
@@ -39,6 +40,7 @@ const writers: Readonly<Record<SectionName, (results: BenchResults) => string[]>
   clusters: ({ clusters }) => written(clusters, clustersSection),
   manyPartitions: ({ manyPartitions }) => written(manyPartitions, manyPartitionsSection),
   groups: ({ groups }) => written(groups, groupsSection),
+  shareGroups: ({ shareGroups }) => written(shareGroups, shareGroupsSection),
   scaling: ({ scaling }) => written(scaling, scalingSection),
   tools: ({ tools }) => written(tools, toolsSection),
   embedded: ({ embedded }) => written(embedded, embeddedSection),

@@ -5,6 +5,7 @@ import type { GroupFigures } from './groups.ts';
 import type { ManyPartitionsFigures } from './many-partitions.ts';
 import type { ProducerFigures } from './perf-tools.ts';
 import type { ScalingFigures } from './scaling.ts';
+import type { ShareGroupFigures } from './share-groups.ts';
 import type { StreamsFigures } from './streams.ts';
 import type { StreamsLimitsFigures } from './streams-limits.ts';
 import type { StreamsRestoreFigures } from './streams-restore.ts';
@@ -46,6 +47,7 @@ export interface BenchSections {
   readonly streamsLimits: StreamsLimitsFigures;
   readonly tabStreams: TabStreamsFigures | { readonly skipped: string };
   readonly groups: GroupFigures | { readonly skipped: string };
+  readonly shareGroups: ShareGroupFigures | { readonly skipped: string };
   readonly embedded: readonly EmbeddedFigures[];
   readonly monitor: MonitorFigures;
   readonly monitorSearch: MonitorSearchFigures | { readonly skipped: string };

@@ -2,6 +2,7 @@
 // `npm run bench -- clusters tab` measures only these sections. It keeps the other sections.
 // `npm run bench -- quick` makes one round of a tenth of the size and writes no files. Do not quote its
 // results. Without `quick`, a section is refused if the machine is busy before or after it.
+
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
@@ -25,6 +26,7 @@ import { untilQuiet } from './quiet-machine.ts';
 import { sectionNames, toMarkdown } from './report.ts';
 import type { BenchResults, BenchSections, Conditions, SectionName } from './results.ts';
 import { measureScaling } from './scaling.ts';
+import { measureShareGroups } from './share-groups.ts';
 import { measureStreams, measureStreamsOnDisk } from './streams.ts';
 import { measureStreamsLimits } from './streams-limits.ts';
 import { measureStreamsRestore } from './streams-restore.ts';
@@ -72,6 +74,8 @@ const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Na
   streamsLimits: () => measureStreamsLimits(records),
   tabStreams: () => measureTabStreams(records / 2),
   groups: () => measureGroups(launchers, isQuick ? 20 : 100, plan),
+  shareGroups: () =>
+    measureShareGroups(newest, records / 2, isQuick ? plan : { rounds: 3, seconds: 4 }),
   embedded: measureEmbedded,
   monitor: () => measureMonitor(isQuick ? 100 : 1_000),
   monitorSearch: () => measureMonitorSearch(records),
