@@ -111,6 +111,8 @@ public class ShareOutcomes {
     begin("window", 1, "share.partition.max.record.locks", "100");
     try (var stuck = consumer(); var other = consumer("share.acknowledgement.mode", "implicit")) {
       var first = poll(stuck);
+      // The consumer may have one more fetch under way, which must not get the next batch.
+      Thread.sleep(2000);
       for (int batch = 0; batch < 3; batch++) produce(60);
       print("other gets " + poll(other).count() + commit(other));
       print("then " + other.poll(Duration.ofSeconds(1)).count());
