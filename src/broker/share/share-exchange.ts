@@ -61,7 +61,7 @@ export class ShareExchange {
       wake();
     };
     // Watch before the first read, so that no change during a read is missed.
-    for (const { waiters } of sources.values()) waiters.add(wake);
+    for (const { waiters } of sources.values()) waiters.set(wake, this.#session);
     const cancels: (() => void)[] = [];
     try {
       await this.#acquire(sources, limits);
@@ -130,6 +130,7 @@ export class ShareExchange {
         .catch((error: unknown) => this.#failFetch(id, error));
       if (delivery === undefined) continue;
       this.#resultOf(id).delivery = delivery;
+      this.#session.servedAtMs = this.#context.node.clock.monotonicMs();
       this.#hasFetchResult = true;
       this.#context.node.replicas.topicMetrics.countFetch(
         partition.topic,

@@ -152,3 +152,21 @@ test.each([1, 2])(
     expect(await queue.lag()).toEqual([0, 0, 0]);
   },
 );
+
+test.each([300, 520])('idle members take turns when a record comes every %i ms', async (gapMs) => {
+  const cluster = await startShareCluster();
+  const queue = await new JobQueue(cluster).create();
+  const counts = [queue.consumer(), queue.consumer()].map(async (consumer) => {
+    for (let count = 0; ; count++) {
+      const [record] = await consumer.poll(5_000);
+      if (record === undefined) return count;
+      record.acknowledge('accept');
+    }
+  });
+  await cluster.scheduler.advance(2_000);
+  for (const key of 'abcdef') {
+    await cluster.scheduler.advance(gapMs);
+    await queue.send(key);
+  }
+  expect(await cluster.run(Promise.all(counts))).toEqual([3, 3]);
+});

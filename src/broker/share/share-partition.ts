@@ -39,6 +39,7 @@ export interface FetchLimits extends Pick<Acquisition, 'maxRecords' | 'isRecordL
 interface FetchingMember {
   readonly memberId: string;
   readonly isClosed: boolean;
+  readonly servedAtMs: number;
 }
 
 export interface Delivery {
@@ -52,7 +53,7 @@ export interface Delivery {
  */
 export class SharePartition implements PartitionWatcher, Disposable {
   /** Waiting fetches. They are called when records may have become available. */
-  readonly waiters = new Set<() => void>();
+  readonly waiters = new Map<() => void, FetchingMember>();
   readonly #ports: SharePartitionPorts;
   readonly #key: SharePartitionKey;
   readonly #partition: Partition;
@@ -279,8 +280,10 @@ export class SharePartition implements PartitionWatcher, Disposable {
     if (this.isFenced) throw shareError('NOT_LEADER_OR_FOLLOWER');
   }
 
+  /** The member that has gone longest without records comes first. */
   #wake(): void {
-    for (const waiter of this.waiters) waiter();
+    const inTurn = [...this.waiters].sort(([, a], [, b]) => a.servedAtMs - b.servedAtMs);
+    for (const [wake] of inTurn) wake();
   }
 }
 

@@ -14,6 +14,8 @@ export class ShareSession {
   readonly groupId: string;
   readonly memberId: string;
   isClosed = false;
+  /** When the member last got records. */
+  servedAtMs = 0;
   /** Stops watching the member's connection. */
   forgetConnection: (() => void) | undefined;
   readonly #partitions = new Map<string, TopicIdPartition>();
