@@ -39,6 +39,9 @@ export const sentences = {
   producerId: '{to} gets the producer id {producerId}.',
 
   deliver: '{from} answers the consumer’s fetch with {partition} from offset {offset}.',
+  acquire:
+    '{to} gets records of {partitions}, which stay locked until it acknowledges them or the lock expires.',
+  acknowledge: '{from} acknowledges the records that it has locked: {types}.',
   askOffsets: '{from} asks for the group’s committed offsets.',
   commit: '{from} commits where the group {group} should resume: {offsets}.',
   offsetsStored: '{from} has stored the offsets in __consumer_offsets.',

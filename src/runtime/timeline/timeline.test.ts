@@ -241,3 +241,23 @@ test('a flood of large writes stays within the limit, marks its gaps and leaves 
     statesAt(cluster.recording, cluster.clock.nowMs())[0].report.partitions[0].highWatermark,
   ).toBe(600);
 });
+
+test('a share consumer shows what it gets and acknowledges, and its waiting is folded', async () => {
+  const cluster = await startThreeNodes();
+  await cluster.tool('kafka-features.sh upgrade --feature share.version=1');
+  await cluster.tool('kafka-topics.sh --create --topic jobs');
+  await cluster.tool(
+    'kafka-configs.sh --alter --entity-type groups --entity-name workers --add-config share.auto.offset.reset=earliest',
+  );
+  await send(cluster, producerOf(cluster), 'jobs');
+  await cluster.tool(
+    'kafka-console-share-consumer.sh --topic jobs --group workers --reject --timeout-ms 12000',
+  );
+  await cluster.scheduler.advance(1_000);
+  const reads = cluster.recording.arrowsOf(['reads']);
+  expect(reads.filter(({ isError }) => !isError).flatMap(({ label }) => label ?? [])).toEqual([
+    'jobs-0',
+    'REJECT',
+  ]);
+  expect(reads.length).toBeLessThan(10);
+});

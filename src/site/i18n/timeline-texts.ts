@@ -79,6 +79,8 @@ const zh: TimelineTexts = {
   producerId: '{to} 得到 producer id {producerId}。',
 
   deliver: '{from} 响应消费者的拉取，返回 {partition} 从 offset {offset} 起的记录。',
+  acquire: '{to} 领到 {partitions} 的记录，在它确认或锁到期之前，别的成员拿不到。',
+  acknowledge: '{from} 确认自己锁定的记录：{types}。',
   askOffsets: '{from} 查询消费者组已提交的 offset。',
   commit: '{from} 提交 {group} 组下次开始消费的位置：{offsets}。',
   offsetsStored: '{from} 已把 offset 写入 __consumer_offsets。',

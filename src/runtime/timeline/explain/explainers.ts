@@ -18,12 +18,14 @@ import { fetchApi } from './fetch.ts';
 import { groupApis } from './groups.ts';
 import { produceApis } from './produce.ts';
 import { quorumApis } from './quorum.ts';
+import { shareGroupApis } from './share-groups.ts';
 import { transactionApis } from './transactions.ts';
 
 const explainers: ReadonlyMap<MessageSchema, Explainer> = new Map([
   fetchApi,
   ...produceApis,
   ...groupApis,
+  ...shareGroupApis,
   ...quorumApis,
   ...transactionApis,
   explain([apiVersionsRequest, apiVersionsResponse], {

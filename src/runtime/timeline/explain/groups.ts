@@ -120,7 +120,7 @@ export const groupApis: readonly ExplainedApi[] = [
   }),
 ];
 
-function explainAssignment(partitions: readonly string[]): Explanation {
+export function explainAssignment(partitions: readonly string[]): Explanation {
   const label = listOf(partitions);
   return {
     says: label === '' ? 'assignedNothing' : 'assigned',
@@ -129,7 +129,7 @@ function explainAssignment(partitions: readonly string[]): Explanation {
   };
 }
 
-function namesOf(
+export function namesOf(
   topics: readonly { topicId: string; partitions: readonly number[] }[],
   context: Context,
 ): readonly string[] {
