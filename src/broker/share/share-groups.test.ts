@@ -153,7 +153,7 @@ test.each([1, 2])(
   },
 );
 
-test.each([300, 520])('idle members take turns when a record comes every %i ms', async (gapMs) => {
+test.each([490, 990])('idle members take turns when a record comes every %i ms', async (gapMs) => {
   const cluster = await startShareCluster();
   const queue = await new JobQueue(cluster).create();
   const counts = [queue.consumer(), queue.consumer()].map(async (consumer) => {
