@@ -4,7 +4,7 @@ import { errorNameOf } from '../../protocol/error-codes.ts';
 import { METADATA_TOPIC_ID } from '../../protocol/uuid.ts';
 import { type Exchange, ExchangeMatcher } from '../inspector/exchange-matcher.ts';
 import type { TapFrame, TappedConnection, TappedProcess } from '../inspector/tap-messages.ts';
-import type { Arrow, ArrowBatch, Gap, Subject } from './arrow.ts';
+import type { Arrow, ArrowBatch, Fact, Gap, Subject } from './arrow.ts';
 import type { Context, Explanation } from './explain/explainer.ts';
 import { explainerOf } from './explain/explainers.ts';
 import { laneOf } from './lanes.ts';
@@ -39,7 +39,9 @@ export class ArrowReader {
 
   addExit(process: TappedProcess, atMs: number): void {
     const lane = laneOf(process);
-    const meaning = { subject: 'other', says: 'exits', api: '' } as const;
+    const mayVote = lane.isServer && !lane.program.includes('broker');
+    const facts: Fact[] = mayVote ? [{ kind: 'voter', machine: lane.machine, role: 'silent' }] : [];
+    const meaning = { subject: 'other', says: 'exits', api: '', facts } as const;
     this.#arrows.push({ ...meaning, id: ++this.#lastId, atMs, side: 'exit', from: lane, to: lane });
   }
 

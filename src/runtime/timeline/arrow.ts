@@ -51,7 +51,8 @@ export interface PartitionFact {
   /** The log of the replica on this machine reaches at least this far. */
   readonly log?: { readonly machine: string; readonly endOffset: number };
   readonly highWatermark?: number | undefined;
-  readonly isr?: readonly number[];
+  readonly isr?: readonly number[] | undefined;
+  readonly leader?: number | undefined;
 }
 
 export interface GroupFact {
@@ -69,7 +70,8 @@ export type VoterRole = 'leader' | 'follower' | 'candidate' | 'voted' | 'resigne
 export interface VoterFact {
   readonly kind: 'voter';
   readonly machine: string;
-  readonly epoch: number;
+  /** Undefined for an exit, which ends any role. */
+  readonly epoch?: number;
   readonly role: VoterRole;
   readonly logEndOffset?: number;
 }

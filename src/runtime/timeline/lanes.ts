@@ -15,15 +15,11 @@ export function laneOf({ machine, pid, command }: TappedProcess, clientId = ''):
   const script = command.find((word) => /\.[cm]?[jt]s$/.test(word));
   const program = java?.shortName ?? baseName(script ?? command[0]);
   const isDefault = clientId === '' || clientId === 'kafkajs';
-  const name = (isDefault ? program : clientId).slice(0, nameLengthMax);
+  const numbered = `${program} ${pid || ''}`.trim();
+  const name = (isDefault ? numbered : clientId).slice(0, nameLengthMax);
   // All programs on the learner's computer have the pid 0.
-  return {
-    id: `${machine} ${pid || name}`,
-    machine,
-    name,
-    program: `${program} ${pid || ''}`.trim(),
-    isServer: false,
-  };
+  const id = `${machine} ${pid || name}`;
+  return { id, machine, name, program: isDefault ? machine : numbered, isServer: false };
 }
 
 function baseName(path = ''): string {

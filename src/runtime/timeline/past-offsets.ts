@@ -22,6 +22,7 @@ export function withPartitionFact(report: ReplicasReport, fact: PartitionFact): 
         : undefined;
     return {
       ...each,
+      leader: fact.leader ?? each.leader,
       isr,
       replicas,
       highWatermark: larger(each.highWatermark, fact.highWatermark ?? onAll),

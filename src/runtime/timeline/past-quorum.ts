@@ -46,10 +46,12 @@ export function withVoterFact(
   { machine, epoch, role, logEndOffset = -1 }: VoterFact,
 ): QuorumState {
   const voters = quorum.voters.map((voter) => {
+    if (voter.machine !== machine) return voter;
+    if (epoch === undefined) return { ...voter, role };
     // A leader never steps back within its epoch. Such a frame is late, or from a broker on its machine.
     const staysLeader =
       voter.role === 'leader' && epoch === voter.epoch && role !== 'leader' && role !== 'resigned';
-    if (voter.machine !== machine || epoch < voter.epoch || staysLeader) return voter;
+    if (epoch < voter.epoch || staysLeader) return voter;
     return { ...voter, epoch, role, logEndOffset: Math.max(logEndOffset, voter.logEndOffset) };
   });
   // An offset is committed when a majority has it in the leader's epoch.

@@ -26,7 +26,7 @@ export const sentences = {
   storedOnLeader:
     '{from} acknowledges the write at offset {offset} of {partition}, without waiting for any follower.',
   replicate:
-    '{from} answers the follower’s fetch with {partition} from offset {offset}, while the high watermark is {highWatermark}.',
+    '{from} answers the follower’s waiting fetch with {partition} from offset {offset}, while the high watermark is {highWatermark}.',
   confirmOffset:
     '{from} fetches from offset {offset}, which tells the leader that it has stored everything before that.',
   confirmOffsets:
@@ -66,16 +66,22 @@ export const sentences = {
 
   preVote: '{from} asks whether it could win an election, before it starts one.',
   askVote:
-    '{from} stands as a candidate in epoch {epoch}, and says that its log ends at offset {offset}.',
+    'After a resignation or a timeout (controller.quorum.fetch.timeout.ms), {from} asks for a vote in epoch {epoch}, with a log that ends at {offset}.',
   voteGranted:
     '{from} gives {to} its only vote of epoch {epoch}, because the candidate’s log is not behind its own.',
   voteRefused:
     '{from} refuses: it has already voted or knows a leader in this epoch, or its log is ahead.',
-  announce: '{from} has won a majority, and announces that it leads epoch {epoch}.',
+  announce:
+    '{from} has won a majority, and announces that it leads the quorum in epoch {epoch}, as the active controller.',
   follow: '{from} accepts {to} as the leader of epoch {epoch}, and fetches from it.',
   resign:
     '{from} resigns as the leader of epoch {epoch}, so that {to} need not wait for a timeout.',
-  replicateMetadata: '{from} answers a fetch with the metadata log from offset {offset}: {types}.',
+  replicateMetadata: '{from} answers a fetch with new records of the metadata log: {types}.',
+  moveLeaders: 'The controller replicates its choice of new partition leaders: {leaders}.',
+  fence:
+    'The controller fences broker {broker}, which has shut down or missed broker.session.timeout.ms.',
+  fenceAndMove:
+    'The controller fences broker {broker}, which has shut down or missed broker.session.timeout.ms, and picks new leaders: {leaders}.',
   register: 'Broker {broker} registers with the active controller.',
   wantShutdown:
     '{from} wants to shut down, and asks the controller to move its partition leaders first.',

@@ -66,13 +66,26 @@ test('an election has a candidate, a vote and one leader', async () => {
       .join(),
   );
   expect([...new Set(roles)]).toEqual([
-    'follower,follower,leader',
     'follower,follower,silent',
     'candidate,follower,silent',
     'candidate,silent,voted',
     'leader,silent,voted',
     'follower,leader,silent',
   ]);
+});
+
+test('the arrow that fences a dead broker names the new leader, and its state has it', async () => {
+  const cluster = await startThreeNodes();
+  await cluster.tool('kafka-topics.sh --create --topic orders --replica-assignment 1:2:3');
+  await cluster.crash(1);
+  await cluster.scheduler.advance(20_000);
+  const { values, atMs } = cluster.recording
+    .arrowsOf(['quorum'])
+    .find(({ says }) => says === 'fenceAndMove');
+  expect(values).toMatchObject({ broker: 1, leaders: 'orders-0 → 2' });
+  const partitionAt = (ms) => statesAt(cluster.recording, ms)[0].report.partitions[0];
+  expect(partitionAt(atMs - 1)).toMatchObject({ leader: 1, isr: [1, 2, 3] });
+  expect(partitionAt(atMs)).toMatchObject({ leader: 2, isr: [2, 3] });
 });
 
 test('a transaction is open until the coordinator has logged its decision', async () => {

@@ -69,7 +69,7 @@ const en = {
   noTransaction: 'no transaction yet',
   addedPartition: 'added',
   producerAndEpoch: 'producer id {producerId} · epoch {producerEpoch}',
-  asProducerKnows: 'as the producer knows it',
+  asProducerKnows: 'the id’s newest producer',
 } as const;
 
 export type DrawingTexts = Readonly<Record<keyof typeof en, string>>;
@@ -142,7 +142,7 @@ const zh: DrawingTexts = {
   noTransaction: '尚未开始事务',
   addedPartition: '已加入事务',
   producerAndEpoch: 'producer id {producerId} · epoch {producerEpoch}',
-  asProducerKnows: '生产者所知的状态',
+  asProducerKnows: '这个 id 最新的生产者',
 };
 
 export const drawingTexts: Catalogue<DrawingTexts> & { readonly zh: DrawingTexts } = named(

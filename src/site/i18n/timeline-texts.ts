@@ -21,7 +21,8 @@ const en = {
   otherEmpty:
     'Recording. Logins, admin requests and the replication of internal topics appear here.',
   routineEmpty: 'Recording. Heartbeats, empty fetches and lookups appear here.',
-  chooseArrow: 'Click an arrow or move the slider to go back in time. The cluster keeps running.',
+  chooseArrow:
+    'Solid arrows are requests, and dashed ones responses. Click one to go back in time; the cluster keeps running.',
   notRecording: 'The recording is paused. The cluster keeps running.',
   diagram: 'Sequence diagram',
   moment: 'Moment',
@@ -69,7 +70,7 @@ const zh: TimelineTexts = {
   storedOnIsr: 'ISR 已全部同步，{from} 确认记录写在 {partition} 的 offset {offset}。',
   storedOnLeader: '{from} 不等 follower，直接确认记录写在 {partition} 的 offset {offset}。',
   replicate:
-    '{from} 响应 follower 的拉取，返回 {partition} 从 offset {offset} 起的记录，此时高水位是 {highWatermark}。',
+    '{from} 响应 follower 早已挂起的拉取，返回 {partition} 从 offset {offset} 起的记录，此时高水位是 {highWatermark}。',
   confirmOffset: '{from} 从 offset {offset} 继续拉取，leader 由此知道之前的记录它都存好了。',
   confirmOffsets: '{from} 从新的日志末尾继续拉取，leader 由此知道记录它已经存好了。',
   diverged: '{to} 的日志和 leader 不一致，必须把 {partition} 截断到 offset {offset} 或更早。',
@@ -100,13 +101,19 @@ const zh: TimelineTexts = {
   owns: '{from} 确认自己现在持有的分区：{partitions}。',
 
   preVote: '{from} 在发起选举之前，先问问自己能不能当选。',
-  askVote: '{from} 成为 epoch {epoch} 的候选人，并声明自己的日志写到了 offset {offset}。',
+  askVote:
+    'leader 辞任或超时（controller.quorum.fetch.timeout.ms）后，{from} 成为 epoch {epoch} 的候选人，它的日志写到 {offset}。',
   voteGranted: '候选人的日志不比自己旧，{from} 把 epoch {epoch} 唯一的一票投给 {to}。',
   voteRefused: '{from} 拒绝投票：它在这个 epoch 已经投过票、已知 leader，或者它的日志更新。',
-  announce: '{from} 赢得多数票，宣布自己是 epoch {epoch} 的 leader。',
+  announce:
+    '{from} 赢得多数票，宣布自己是 epoch {epoch} 的 quorum leader，也就是 active controller。',
   follow: '{from} 承认 {to} 是 epoch {epoch} 的 leader，并向它拉取日志。',
   resign: '{from} 辞去 epoch {epoch} 的 leader，{to} 不必等到超时。',
-  replicateMetadata: '{from} 响应拉取，返回元数据日志从 offset {offset} 起的记录：{types}。',
+  replicateMetadata: '{from} 响应拉取，返回元数据日志的新记录：{types}。',
+  moveLeaders: 'controller 选出新的分区 leader，并把这个决定复制出去：{leaders}。',
+  fence: 'broker {broker} 已关闭，或超过 broker.session.timeout.ms 没有心跳，controller 把它隔离。',
+  fenceAndMove:
+    'broker {broker} 已关闭，或超过 broker.session.timeout.ms 没有心跳，controller 把它隔离，并选出新的 leader：{leaders}。',
   register: 'broker {broker} 向 active controller 注册。',
   wantShutdown: '{from} 准备关闭，请 controller 先把它的分区 leader 迁走。',
   mayShutDown: '{to} 已不再是任何分区的 leader，可以关闭了。',
@@ -158,7 +165,7 @@ const zh: TimelineTexts = {
   transactionsEmpty: '正在录制。生产者使用事务时，这里会出现箭头。',
   otherEmpty: '正在录制。登录、管理请求和内部主题的复制会出现在这里。',
   routineEmpty: '正在录制。心跳、空拉取和元数据查询会出现在这里。',
-  chooseArrow: '点击箭头或拖动滑块，就能回看当时的状态。集群照常运行。',
+  chooseArrow: '实线是请求，虚线是响应。点击箭头就能回看当时的状态，集群照常运行。',
   notRecording: '录制已暂停，集群照常运行。',
   diagram: '时序图',
   moment: '时刻',

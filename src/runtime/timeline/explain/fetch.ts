@@ -12,10 +12,9 @@ import {
   type ExplainedApi,
   type Explanation,
   explain,
-  listOf,
   topicName,
 } from './explainer.ts';
-import { readMetadataRecords } from './metadata-records.ts';
+import { explainMetadataRecords } from './metadata-records.ts';
 
 const nothingNew: Explanation = { subject: 'routine', says: 'nothingNew' };
 
@@ -101,17 +100,10 @@ function explainMetadata(
 ): Explanation {
   const offsets = offsetsOf(records);
   if (records === null || offsets === undefined) return nothingNew;
-  const { types, hasSecret } = readMetadataRecords(records, context.topicNames);
-  if (types.length === 0 && !hasSecret) return { subject: 'routine', says: 'noOp' };
+  const { facts = [], ...meaning } = explainMetadataRecords(records, context);
   const epoch = request.topics[0]?.partitions[0]?.currentLeaderEpoch ?? 0;
-  const { machine } = context.server;
-  return {
-    says: 'replicateMetadata',
-    label: types[0] ?? '',
-    values: { types: listOf(types) || '…', offset: offsets.first },
-    facts: [{ kind: 'voter', machine, epoch, role: 'leader', logEndOffset: offsets.next }],
-    secret: hasSecret ? records : undefined,
-  };
+  const leader = { machine: context.server.machine, epoch, logEndOffset: offsets.next };
+  return { ...meaning, facts: [{ kind: 'voter', role: 'leader', ...leader }, ...facts] };
 }
 
 function isFromFollower({ replicaId, replicaState }: FetchRequest): boolean {

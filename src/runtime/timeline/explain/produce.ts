@@ -23,6 +23,10 @@ export const produceApis: readonly ExplainedApi[] = [
         says: transactionalId ? 'produceInTransaction' : byAcks,
         label: `acks=${acks === -1 ? 'all' : acks}`,
         values: { partitions: listOf(names) },
+        // They prove nothing yet, and tell the drawing which partition to show.
+        facts: topicData.flatMap(({ name: topic, partitionData }) =>
+          partitionData.map(({ index }): Fact => ({ kind: 'partition', topic, partition: index })),
+        ),
       };
     },
     response({ responses }, request, context) {

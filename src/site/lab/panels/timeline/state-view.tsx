@@ -33,7 +33,9 @@ export function StateView({ states, steps, at, subject, text, drawingText }: Pro
   const [picked, setPicked] = useState<string>();
   const titleOf = ({ kind, name }: PastState) => fill(drawingText[kind], { name });
   const fitting = states.filter(({ kind }) => kind === (kinds[subject] ?? kind));
-  const nearest = arrowsOf([...steps.slice(at), ...steps.slice(0, at).reverse()]);
+  const [earlier, later] = [steps.slice(0, at + 1).reverse(), steps.slice(at + 1)];
+  const isRequest = arrowsOf(earlier.slice(0, 1))[0]?.side === 'request';
+  const nearest = arrowsOf(isRequest ? [...steps.slice(at), ...earlier] : [...earlier, ...later]);
   const fact = nearest
     .flatMap(({ facts = [] }) => facts.toReversed())
     .find((each) => fitting.some((state) => isAbout(each, state)));

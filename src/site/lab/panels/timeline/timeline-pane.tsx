@@ -19,6 +19,7 @@ import { FrameView } from '../frames/frame-view.tsx';
 import type { PanelContext } from '../panel-context.ts';
 import { Recorder } from './recorder.ts';
 import { SequenceDiagram } from './sequence-diagram.tsx';
+import { arrowsOf } from './shown-steps.ts';
 import { StateView } from './state-view.tsx';
 import { StepSlider } from './step-slider.tsx';
 import { sentenceOf } from './step-text.ts';
@@ -72,6 +73,7 @@ function Timeline(props: Props & { readonly isSeen: ReadonlySignal<boolean> }): 
   const step = steps[at];
   const onChoose = (to: number) => setChosen(steps[Math.max(0, to)]);
   const arrow = step?.kind === 'arrow' && step.arrow.side !== 'exit' ? step.arrow : undefined;
+  useEffect(() => setWantsFrame(false), [subject, arrow === undefined]);
   const shared = { ...props, steps, at, onChoose };
   const hint = steps.length === 0 ? text[`${subject}Empty`] : text.chooseArrow;
   const status = recorder.pausedAtMs.value === undefined ? hint : text.notRecording;
@@ -107,7 +109,7 @@ function Timeline(props: Props & { readonly isSeen: ReadonlySignal<boolean> }): 
         )}
       </div>
       {wantsFrame && arrow ? (
-        <ArrowFrame {...props} arrow={arrow} />
+        <ArrowFrame {...props} arrow={arrow} steps={steps} />
       ) : (
         <>
           <SequenceDiagram key={subject} {...shared} />
@@ -133,22 +135,20 @@ function indexOf(chosen: Step | undefined, steps: readonly Step[]): number {
 }
 
 /** Shows the arrow's frame as the Frames pane does. */
-function ArrowFrame({
-  arrow,
-  recorder,
-  text,
-  panelText,
-}: Props & { readonly arrow: Arrow }): VNode {
+function ArrowFrame(props: Props & { arrow: Arrow; steps: readonly Step[] }): VNode {
+  const { arrow, steps, recorder, text, panelText } = props;
   const [detail, setDetail] = useState<ExchangeDetail>();
+  // The arrow of the response has both frames.
+  const { exchange, isMasked } =
+    arrowsOf(steps).findLast((each) => each.exchange?.id === arrow.exchange?.id) ?? arrow;
   useEffect(() => {
-    if (arrow.exchange !== undefined)
-      void recorder.inspection.decode(arrow.exchange).then(setDetail);
-  }, [arrow]);
-  const side = detail?.parts.at(-1)?.side;
-  const words = arrow.isMasked ? { ...panelText, frameCut: text.masked } : panelText;
+    if (exchange !== undefined) void recorder.inspection.decode(exchange).then(setDetail);
+  }, [exchange]);
+  const side = arrow.side === 'response' ? 'response' : 'request';
+  const words = isMasked ? { ...panelText, frameCut: text.masked } : panelText;
   return (
     <div class="replay-frame">
-      {detail && <FrameView key={side} detail={detail} firstSide={side} text={words} />}
+      {detail && <FrameView key={arrow.id} detail={detail} firstSide={side} text={words} />}
     </div>
   );
 }
