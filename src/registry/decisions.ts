@@ -83,7 +83,10 @@ function checkOrder(
 ): void {
   if (isDeleted === isPermanent) return;
   throw isDeleted
-    ? new RegistryError(`${kind}SoftDeleted`, `${name} was soft deleted. Add ?permanent=true.`)
+    ? new RegistryError(
+        `${kind}SoftDeleted`,
+        `${name} is already soft deleted. ?permanent=true would delete it for good, and can make its records unreadable.`,
+      )
     : new RegistryError(`${kind}NotSoftDeleted`, `${name} must be soft deleted first.`);
 }
 

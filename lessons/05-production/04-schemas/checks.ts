@@ -76,6 +76,14 @@ export async function versionsAgree(lab: Lab) {
       if (!verdict?.['is_compatible']) return fail('incompatible', { version, older });
     }
   }
+  return await schemasRemain(lab);
+}
+
+/** A permanent deletion takes away the schema with which a record was written. */
+async function schemasRemain(lab: Lab) {
+  for (const id of new Set((await readOrders(lab)).map((order) => order.id))) {
+    if ((await ask(lab, `/schemas/ids/${id}`)) === undefined) return fail('unreadable', { id });
+  }
   return pass();
 }
 

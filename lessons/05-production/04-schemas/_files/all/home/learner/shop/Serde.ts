@@ -33,7 +33,13 @@ export function parse(schema: string): avro.Type {
 
 /** `trim` also removes the byte order mark of a Windows editor. */
 export function readSchema(path: string): string {
-  return readFileSync(path, 'utf8').trim();
+  const schema = readFileSync(path, 'utf8').trim();
+  try {
+    parse(schema);
+  } catch (error) {
+    throw new Error(`${path}: ${(error as Error).message}`);
+  }
+  return schema;
 }
 
 async function call(path: string, body?: object) {
