@@ -75,7 +75,7 @@ const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Na
   tabStreams: () => measureTabStreams(records / 2),
   groups: () => measureGroups(launchers, isQuick ? 20 : 100, plan),
   shareGroups: () =>
-    measureShareGroups(newest, records / 2, isQuick ? plan : { rounds: 3, seconds: 4 }),
+    measureShareGroups(newest, records / 2, isQuick ? plan : { rounds: 3, seconds: 8 }),
   embedded: measureEmbedded,
   monitor: () => measureMonitor(isQuick ? 100 : 1_000),
   monitorSearch: () => measureMonitorSearch(records),

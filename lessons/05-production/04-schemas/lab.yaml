@@ -94,9 +94,3 @@ steps:
             - "sed -i 's/.*\"yuan\".*/&, {\"name\": \"coupon\", \"type\": \"string\"}/' ~/shop/order.avsc"
             - *send
             - *level
-        # Deletes for good the schema of the oil.
-        - fails: versions
-          commands:
-            - *delete
-            - for version in 3 4 5 6 7 8; do curl -s -X DELETE "localhost:8081/subjects/orders-value/versions/$version?permanent=true"; done
-            - *level

@@ -1,6 +1,8 @@
 import { fail, type Lab, pass, passIf, wait } from 'brokerlab/checks';
 
 const brokerIds = [1, 2, 3];
+const finalized = 3;
+const metadataLog = '/data/controller/__cluster_metadata-0/00000000000000000000.log';
 
 export async function sameClusterId(lab: Lab) {
   const found =
@@ -16,6 +18,20 @@ export async function hasState(lab: Lab, expected: number) {
   const state = await gauge(lab, 'zkmigrationstate');
   if (state === undefined) return wait('no-controller');
   return state === expected ? pass('state', { state }) : wait('state', { state }, 8000);
+}
+
+/** Kafka 3.8 also finalizes while a broker still needs ZooKeeper. */
+export async function finalizedLast(lab: Lab) {
+  if ((await gauge(lab, 'zkmigrationstate')) !== finalized) return await hasState(lab, finalized);
+  const inZooKeeper = new Set<number>();
+  for (const { type, data } of await lab.machine('admin').metadata(metadataLog)) {
+    if (data['zkMigrationState'] === finalized) break;
+    if (type !== 'REGISTER_BROKER_RECORD') continue;
+    if (data['isMigratingZkBroker']) inZooKeeper.add(Number(data['brokerId']));
+    else inZooKeeper.delete(Number(data['brokerId']));
+  }
+  const [id] = inZooKeeper;
+  return id === undefined ? pass('state', { state: finalized }) : fail('too-early', { id });
 }
 
 export async function allAnnounced(lab: Lab) {

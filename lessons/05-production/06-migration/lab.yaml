@@ -60,7 +60,7 @@ steps:
     show: [editor, admin]
     checks:
       kraft: {code: inKRaftMode, with: [1, 2, 3]}
-      state: {code: hasState, with: 3}
+      state: {code: finalizedLast}
       alone: {code: notRunning, with: QuorumPeerMain}
       data:
         committed: {group: billing, topic: orders, atLeast: 100}

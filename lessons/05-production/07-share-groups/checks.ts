@@ -23,7 +23,9 @@ export async function sentOnce(lab: Lab, count: number) {
 }
 
 export async function isParked(lab: Lab) {
-  return (await valuesIn(lab, '~/dead.txt')).includes('no-address') ? pass() : fail('not-parked');
+  if ((await valuesIn(lab, '~/dead.txt')).includes('no-address')) return pass();
+  const { positions } = await lab.kafka.shareGroup('mailers');
+  return positions.some(({ startOffset }) => startOffset > 3) ? fail('past') : fail('not-parked');
 }
 
 export async function wasRetried(lab: Lab) {

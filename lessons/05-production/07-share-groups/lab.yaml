@@ -34,6 +34,8 @@ steps:
       done: {code: isDoneUpTo, with: {group: mailers, offset: 3}}
     solution:
       - kafka-configs.sh --bootstrap-server worker1:9092 --alter --entity-type groups --entity-name mailers --add-config share.auto.offset.reset=earliest
+      # An earlier attempt may have read too far.
+      - if kafka-share-groups.sh --bootstrap-server worker1:9092 --list | grep -q mailers; then kafka-share-groups.sh --bootstrap-server worker1:9092 --reset-offsets --group mailers --topic mails --execute --to-earliest; fi
       - kafka-console-share-consumer.sh --bootstrap-server worker1:9092 --topic mails --command-config ~/mailer.properties --max-messages 3 --timeout-ms 20000 | tee ~/sent.txt
   reject:
     show: [tools, 'topic:mails']
@@ -41,9 +43,11 @@ steps:
       parked: {code: isParked}
       done: {code: isDoneUpTo, with: {group: mailers, offset: 4}}
     solution:
+      - &back kafka-share-groups.sh --bootstrap-server worker1:9092 --reset-offsets --group mailers --topic mails --execute --to-offset 3
       - kafka-console-share-consumer.sh --bootstrap-server worker1:9092 --topic mails --command-config ~/mailer.properties --max-messages 1 --timeout-ms 20000 --reject | tee ~/dead.txt
     undo:
-      - kafka-share-groups.sh --bootstrap-server worker1:9092 --reset-offsets --group mailers --topic mails --execute --to-offset 3
+      - *back
+      - head -n 3 ~/mails.txt > ~/sent.txt
       - rm -f ~/dead.txt
     ways:
       right:
@@ -52,6 +56,10 @@ steps:
         - fails: done
           commands:
             - kafka-console-share-consumer.sh --bootstrap-server worker1:9092 --topic mails --command-config ~/mailer.properties --max-messages 1 --release > ~/dead.txt
+        # Runs the previous step's command again, and reads past the record.
+        - fails: parked
+          commands:
+            - kafka-console-share-consumer.sh --bootstrap-server worker1:9092 --topic mails --command-config ~/mailer.properties --max-messages 3 > /dev/null
   release:
     show: [tools]
     checks:
