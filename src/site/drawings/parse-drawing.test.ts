@@ -48,3 +48,10 @@ test.for(lessonIds())('%s has a drawing, with the same cells in every language',
   expect(first?.flat(3).length).toBeGreaterThan(0);
   for (const other of others) expect(other).toEqual(first);
 });
+
+test('double brackets draw a state, and parentheses stay text', () => {
+  expect(parseDrawing('# Box\n[(k, v)] [[*leader]]').columns[0][0].rows[0].cells).toEqual([
+    { look: 'done', text: '(k, v)' },
+    { look: 'here', text: 'leader', isState: true },
+  ]);
+});

@@ -43,9 +43,9 @@ function addRow(box: { rows: Row[] } | undefined, line: string): void {
 }
 
 function cellsOf(text: string): readonly Cell[] {
-  const pieces = text.split(/(\[[^[\]]*\])/).map((piece) => piece.trim());
+  const pieces = text.split(/(\[\[[^[\]]*\]\]|\[[^[\]]*\])/).map((piece) => piece.trim());
   return pieces.filter(Boolean).map((piece): Cell => {
-    const [, state, inside = state] = /^\[(?:\((.*)\)|(.*))\]$/.exec(piece) ?? [];
+    const [, state, inside = state] = /^\[(?:\[(.*)\]|(.*))\]$/.exec(piece) ?? [];
     if (inside === undefined) {
       if (/[[\]]/.test(piece)) throw new DrawingError(`"${text}" has a bracket without a partner`);
       return { look: 'words', text: piece.replaceAll('->', '→').replaceAll('<-', '←') };

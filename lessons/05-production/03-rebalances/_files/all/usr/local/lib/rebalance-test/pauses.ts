@@ -21,7 +21,7 @@ export function measure(arrivals: readonly Arrival[], { fromMs, toMs }: Span) {
   return { pauseMs, readers, isStillPaused: 2000 < (gaps.at(-1) ?? 0) };
 }
 
-/** Returns a row for each partition: who has read it when. */
+/** Returns a row for each partition, which shows the member that read it over time. */
 export function draw(partitions: readonly (readonly Arrival[])[], span: Span): string {
   const lengthMs = span.toMs - span.fromMs;
   const columnMs = Math.max(200, 50 * Math.ceil(lengthMs / columnsMax / 50));
