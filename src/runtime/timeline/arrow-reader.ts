@@ -41,7 +41,9 @@ export class ArrowReader {
     const lane = laneOf(process);
     const mayVote = lane.isServer && !lane.program.includes('broker');
     const facts: Fact[] = mayVote ? [{ kind: 'voter', machine: lane.machine, role: 'silent' }] : [];
-    const meaning = { subject: 'other', says: 'exits', api: '', facts } as const;
+    // A server's exit is stored with the elections, where busy clients cannot push it out.
+    const subject = lane.isServer ? 'quorum' : 'other';
+    const meaning = { subject, says: 'exits', api: '', facts } as const;
     this.#arrows.push({ ...meaning, id: ++this.#lastId, atMs, side: 'exit', from: lane, to: lane });
   }
 
@@ -51,7 +53,7 @@ export class ArrowReader {
     this.#gap = { reason: 'flood', fromMs, toMs: atMs, count: count + frames };
   }
 
-  /** Returns what is new since the last call. */
+  /** Returns the arrows and the gap since the last call. */
   take(): ArrowBatch {
     const batch = { event: 'arrows', arrows: this.#arrows, gap: this.#gap } as const;
     this.#arrows = [];
@@ -89,7 +91,7 @@ export class ArrowReader {
     else this.#deliveries.set(ends, arrow);
   }
 
-  /** Skips what is no Kafka request, such as HTTP or the raw token of an old SASL client. */
+  /** Returns undefined for other protocols, such as HTTP or the raw token of an old SASL client. */
   #read(exchange: Exchange, ends: TappedConnection): Asked | undefined {
     const { apiKey, apiVersion, clientId = '' } = exchange;
     const api = apiOf(apiKey);

@@ -52,7 +52,7 @@ function exitsBeside(frames: readonly Arrow[], recording: Recording): readonly A
     ({ subject }) => subject === 'groups' || subject === 'transactions',
   );
   const lanes = new Map(withState.map(({ from }) => [from.id, from]));
-  return recording.arrowsOf(['other']).flatMap((arrow) => {
+  return recording.arrowsOf(['quorum', 'other']).flatMap((arrow) => {
     const lane = arrow.from.isServer ? arrow.from : lanes.get(arrow.from.id);
     return arrow.side === 'exit' && lane !== undefined ? [{ ...arrow, from: lane, to: lane }] : [];
   });

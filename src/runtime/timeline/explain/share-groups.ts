@@ -8,10 +8,9 @@ import {
   shareAcknowledgeRequest,
   shareAcknowledgeResponse,
 } from '../../../protocol/schemas/79-share-acknowledge.ts';
+import { acknowledgeTypes } from '../../../protocol/share-records.ts';
 import { type ExplainedApi, type Explanation, explain, listOf, topicName } from './explainer.ts';
 import { explainAssignment, namesOf } from './groups.ts';
-
-const acknowledgeTypes = ['GAP', 'ACCEPT', 'RELEASE', 'REJECT', 'RENEW'];
 
 export const shareGroupApis: readonly ExplainedApi[] = [
   explain([shareGroupHeartbeatRequest, shareGroupHeartbeatResponse], {
@@ -58,6 +57,7 @@ function explainAcknowledgements({
     partitions.flatMap((each) => each.acknowledgementBatches),
   );
   const types = new Set(batches.flatMap((batch) => batch.acknowledgeTypes));
-  const label = listOf([...types].map((type) => acknowledgeTypes[type] ?? type));
+  const used = Object.entries(acknowledgeTypes).filter(([, type]) => types.has(type));
+  const label = listOf(used.map(([name]) => name.toUpperCase()));
   return label === '' ? undefined : { says: 'acknowledge', label, values: { types: label } };
 }
