@@ -98,3 +98,8 @@ test.each(['', command, '12 records sent', '7'.repeat(1e6)])(
     expect(parsePastedRuns(text)).toEqual([]);
   },
 );
+
+test('only a run without its last line is marked as partial', () => {
+  const runs = parsePastedRuns([...intervals, total, ...intervals].join('\n'));
+  expect(runs.map(({ isPartial }) => isPartial)).toEqual([undefined, true]);
+});
