@@ -1,3 +1,5 @@
+// Virtual time does not wait for the broker's `import()`.
+import '../../broker/share/share-assembly.ts';
 import { expect, test } from 'vitest';
 import { RecordedCluster } from '../../testing/timeline/recorded-cluster.ts';
 import {

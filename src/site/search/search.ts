@@ -79,7 +79,9 @@ export class SearchIndex {
         const names = entry.kind === 'term' ? [title, ...place.split(', ')] : [title];
         const isName = names.some((name) => bare(name) === bare(phrase));
         const total = points.reduce((sum, each) => sum + Math.max(...each), 0);
-        return { entry, text, score: (isName ? 100 : total) * weights[entry.kind] };
+        // An option that is typed in full, with its dashes, counts like a command.
+        const kind = entry.kind === 'option' && words.includes(title) ? 'command' : entry.kind;
+        return { entry, text, score: (isName ? 100 : total) * weights[kind] };
       })
       .sort((a, b) => b.score - a.score)
       .slice(0, hitsMax)
