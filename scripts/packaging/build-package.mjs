@@ -16,7 +16,7 @@ buildSandboxesIfNeeded();
 buildSiteIfNeeded();
 whenStale(
   'package',
-  ['src', 'dist/workers.json', 'scripts/packaging', 'package.json', 'package-lock.json'],
+  ['src', 'dist/_astro', 'scripts/packaging', 'package.json', 'package-lock.json'],
   () => runQuietly('Building the package', bundledNode(), ['scripts/packaging/build-entries.ts']),
   ['build/package/brokerlab.mjs'],
 );

@@ -4,6 +4,7 @@ import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:f
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { assert } from '../../src/base/assert.ts';
+import { builtAsset } from '../../src/integration/built-asset.ts';
 import { prebuiltSite } from '../../src/integration/site-code.ts';
 import { root } from '../lib.mjs';
 import { bundleSide, type Side } from './prebuild-modules.ts';
@@ -50,8 +51,10 @@ function copyPage(source: string, entries: Entries): void {
 
 /** Puts a style sheet, font or archive into the package, with the files that it names. Returns its id there. */
 function ship(id: string): string {
-  if (relative(root, id).startsWith('sandboxes')) return id;
   const [source = ''] = id.split('?');
+  if (/^sandboxes.(container|project)\b/.test(relative(root, id)))
+    return `${builtAsset(source)}?url`;
+  if (relative(root, id).startsWith('sandboxes')) return id;
   cpSync(source, copyOf(source));
   const css = source.endsWith('.css') ? readFileSync(source, 'utf8') : '';
   for (const [, name = ''] of css.matchAll(/(?:@import |url\()['"]?(\.[^'")]+)/g))

@@ -1,5 +1,13 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -14,6 +22,7 @@ import { TerminalLine } from '../runtime/web-container/terminal-line.ts';
 import { packageRoot } from '../server/package-root.ts';
 import { toOverlay } from '../site/lab/keeping/restore.ts';
 import type { LessonData } from '../site/lessons/lesson-page.ts';
+import { builtAsset } from './built-asset.ts';
 
 const sandboxes = join(packageRoot, 'sandboxes');
 const timedOutExitCode = 124;
@@ -81,7 +90,8 @@ export class HeadlessLab {
 
 /** Writes the kernel's bundles to a new folder, and returns it. The package has them only in packed form. */
 function unpackKernel(): string {
-  const packed = readFileSync(join(sandboxes, 'container/libs/container-files.bin'));
+  const source = join(sandboxes, 'container/libs/container-files.bin');
+  const packed = readFileSync(existsSync(source) ? source : builtAsset(source));
   const files: Record<string, { file: { contents: string } }> = JSON.parse(
     gunzipSync(packed).toString(),
   ).kernel.directory;
