@@ -22,7 +22,7 @@ export const en = {
   check: 'Check',
   checking: 'Checking',
   showMe: 'Show me',
-  catchUp: 'Run the missing parts of earlier steps',
+  catchUp: 'Check and repair the earlier steps',
   showing: 'Running the solution',
   lookingBack: 'Checking the earlier steps',
   showingEarlier: 'Running the earlier step “{title}” first, because this one depends on it',

@@ -22,7 +22,7 @@ export const zh: LessonTexts = {
   check: '检查',
   checking: '正在检查',
   showMe: '演示',
-  catchUp: '补上前面步骤缺少的部分',
+  catchUp: '检查并补全前面的步骤',
   showing: '正在执行解答',
   lookingBack: '正在查看前面的步骤',
   showingEarlier: '先补上前面的步骤“{title}”，本步骤需要它',
