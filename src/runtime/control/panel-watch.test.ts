@@ -55,7 +55,7 @@ function open() {
 test('an open panel runs the watcher and tells it who listens where others can come', async () => {
   const { watch, seen } = open();
   await vi.advanceTimersByTimeAsync(1_600);
-  expect(seen).toMatchObject({ spawned: 1, killed: 0, states: 4, machines: 4 });
+  expect(seen).toMatchObject({ spawned: 1, killed: 0, states: 4, machines: 1 });
   expect(seen.orders).toEqual([
     { isPaused: false },
     { targets: [{ machine: 'worker1', port: 9_092 }] },

@@ -7,7 +7,7 @@ import type { Sandbox, SandboxProcess } from '../provider.ts';
 import type { LabState } from '../system-calls.ts';
 import { readJsonLines } from './json-lines.ts';
 import { toMachineState } from './machine-state.ts';
-import type { ClusterListener, ClusterWatch } from './sandbox-control.ts';
+import type { ClusterListener, ClusterWatch, MachineState } from './sandbox-control.ts';
 
 const pollEveryMs = 500;
 /** The most sockets that are checked, because a learner's program may open any number. */
@@ -21,6 +21,7 @@ export class PanelWatch implements ClusterWatch {
   readonly #process: Promise<SandboxProcess>;
   #timer: ReturnType<typeof setInterval> | undefined;
   #knownTargets = '';
+  #knownMachines = '';
   #isDisposed = false;
 
   constructor(
@@ -80,6 +81,13 @@ export class PanelWatch implements ClusterWatch {
     const described = JSON.stringify(targets);
     if (described !== this.#knownTargets) this.#order({ targets });
     this.#knownTargets = described;
-    this.#listener.onMachines(machines.map(toMachineState));
+    this.#tellIfChanged(machines.map(toMachineState));
+  }
+
+  /** Each call of the listener redraws the pane. */
+  #tellIfChanged(machines: readonly MachineState[]): void {
+    const described = JSON.stringify(machines);
+    if (described !== this.#knownMachines) this.#listener.onMachines(machines);
+    this.#knownMachines = described;
   }
 }

@@ -69,7 +69,7 @@ export interface MachineState {
 
 export interface ClusterListener {
   onReport(report: ClusterReport): void;
-  /** Processes of the machines, twice a second. */
+  /** The machines' servers: at the start, and after each change. */
   onMachines(machines: readonly MachineState[]): void;
 }
 
