@@ -142,7 +142,7 @@ export const mutants: readonly Mutant[] = [
     name: 'acknowledge the unflushed log',
     does: 'takes a flush for done when it has only begun',
     nodes: 3,
-    seed: 136,
+    seed: 498,
     defects: {
       log: (log) => {
         const flush = log.flush.bind(log);
@@ -174,7 +174,7 @@ export const mutants: readonly Mutant[] = [
     name: 'truncate partitions by high watermark',
     does: 'cuts partitions at their high watermarks, as Kafka did before KIP-101',
     nodes: 3,
-    seed: 16,
+    seed: 63,
     defects: { replication: { ...kafkaReplicationRules, truncation: 'by-high-watermark' } },
   },
   {
