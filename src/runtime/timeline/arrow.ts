@@ -62,6 +62,8 @@ export interface GroupFact {
   readonly memberCount?: number;
   /** Partitions are named as `orders-0`. */
   readonly assigned?: { readonly member: string; readonly partitions: readonly string[] };
+  /** What a cooperative member goes on reading while it rejoins. */
+  readonly kept?: { readonly member: string; readonly partitions: readonly string[] };
   readonly committed?: Readonly<Record<string, number>>;
 }
 

@@ -1,5 +1,6 @@
 import type { GroupReport, ReplicasReport } from '../../monitor/drawings/reports.ts';
-import type { Fact, TransactionFact } from './arrow.ts';
+import type { Fact, GroupFact, TransactionFact } from './arrow.ts';
+import { keptAt, withKept } from './kept-partitions.ts';
 import { newGroup, withEndOffset, withGroupFact, withPartitionFact } from './past-offsets.ts';
 import { type QuorumState, withoutLeader, withVoterFact } from './past-quorum.ts';
 import type { Recording } from './recording.ts';
@@ -40,9 +41,10 @@ export function statesAt(recording: Recording, atMs: number): readonly PastState
     return { state: sample?.state, facts, isStale: sample !== earlier.at(-1) };
   };
   const topics = topicsOf(baseOf(recording.samplesOf('replicas')));
+  const kept = keptAt(recording.arrowsOf(['groups']), atMs);
   return [
     ...topics,
-    ...groupsOf(baseOf(recording.samplesOf('group')), topics),
+    ...groupsOf(baseOf(recording.samplesOf('group')), topics, kept),
     ...quorumOf(baseOf(recording.samplesOf('quorum'))),
     ...transactionsOf(factsSince(0)),
   ];
@@ -68,6 +70,7 @@ function topicsOf({
 function groupsOf(
   { state, facts, isStale }: Base<Named<GroupReport>>,
   topics: readonly PastTopic[],
+  kept: readonly GroupFact[],
 ): readonly PastState[] {
   const groups = new Map(state);
   for (const fact of facts) {
@@ -83,7 +86,9 @@ function groupsOf(
   return [...groups].map(([name, group]) => ({
     kind: 'group',
     name,
-    report: ends.reduce(withEndOffset, group),
+    report: kept
+      .filter((fact) => fact.group === name)
+      .reduce(withKept, ends.reduce(withEndOffset, group)),
     isStale,
   }));
 }

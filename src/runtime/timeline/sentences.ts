@@ -47,6 +47,8 @@ export const sentences = {
   offsetsStored: '{from} has stored the offsets in __consumer_offsets.',
 
   joinAsNew: '{from} asks to join the group {group}, and has no member id yet.',
+  joinCooperatively:
+    '{from} rejoins the group {group} and keeps reading {partitions}. Only released partitions can move in this round.',
   join: '{from} joins the group {group}, and waits until all members have done the same.',
   joined:
     '{to} is a member of generation {generation}, and another member computes the assignment.',

@@ -59,6 +59,30 @@ test('a rebalance passes through the states of the classic protocol', async () =
   expect(run.steps.find(({ kind }) => kind === 'fold').count).toBeGreaterThan(0);
 });
 
+test.each([
+  ['range', ['ann ann', '- -', 'ann -', 'ann bob']],
+  ['cooperative-sticky', ['ann ann', 'ann -', 'ann bob']],
+])('with the assignor %s, the owners during a rebalance are %j', async (assignor, expected) => {
+  const cluster = await startThreeNodes();
+  const settings = { 'partition.assignment.strategy': assignor };
+  await cluster.tool('kafka-topics.sh --create --topic orders --partitions 2');
+  await send(cluster, producerOf(cluster), 'orders', 6);
+  void cook(cluster, 'ann', settings);
+  await cluster.scheduler.advance(12_000);
+  const earlier = cluster.recording.arrowsOf(['groups']).length;
+  void cook(cluster, 'bob', settings);
+  await cluster.scheduler.advance(12_000);
+  const arrows = cluster.recording.arrowsOf(['groups']).slice(earlier);
+  const owners = arrows.map(({ atMs }) =>
+    statesAt(cluster.recording, atMs)
+      .find(({ kind }) => kind === 'group')
+      .report.partitions.map(({ member = '-' }) => member)
+      .join(' '),
+  );
+  expect(owners.filter((each, at) => each !== owners[at - 1])).toEqual(expected);
+  expect(arrows.some(({ says }) => says === 'joinCooperatively')).toBe(assignor !== 'range');
+});
+
 test('an election has a candidate, a vote and one leader', async () => {
   const run = await recordScene('election');
   const roles = run.states.map(([{ report }]) =>

@@ -87,6 +87,8 @@ const zh: TimelineTexts = {
   offsetsStored: '{from} 已把 offset 写入 __consumer_offsets。',
 
   joinAsNew: '{from} 申请加入 {group} 组，它还没有成员 id。',
+  joinCooperatively:
+    '{from} 重新加入 {group} 组，同时继续读 {partitions}。这一轮只能转交已经释放的分区。',
   join: '{from} 加入 {group} 组，并等待其他成员到齐。',
   joined: '{to} 成为第 {generation} 代的成员，分配方案由另一个成员计算。',
   joinedAsLeader:

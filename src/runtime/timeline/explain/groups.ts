@@ -1,4 +1,7 @@
-import { decodeAssignment } from '../../../client/connection/consumer-protocol-codec.ts';
+import {
+  decodeAssignment,
+  decodeSubscription,
+} from '../../../client/connection/consumer-protocol-codec.ts';
 import { errorNameOf } from '../../../protocol/error-codes.ts';
 import {
   type OffsetCommitRequest,
@@ -34,11 +37,21 @@ const unchanged: Explanation = { subject: 'routine', says: 'unchanged' };
 export const groupApis: readonly ExplainedApi[] = [
   explain([joinGroupRequest, joinGroupResponse], {
     subject,
-    request: ({ groupId: group, memberId }) => ({
-      says: memberId === '' ? 'joinAsNew' : 'join',
-      label: group,
-      values: { group },
-    }),
+    request({ groupId: group, memberId, protocols }, { clientId: member }) {
+      // An eager member may also name partitions, but it has released them.
+      const isCooperative = protocols.every(({ name }) => /^cooperative-sticky$|stream/.test(name));
+      const partitions = isCooperative ? ownedIn(protocols[0]?.metadata) : [];
+      if (partitions.length === 0)
+        return { says: memberId === '' ? 'joinAsNew' : 'join', label: group, values: { group } };
+      return {
+        says: 'joinCooperatively',
+        label: group,
+        values: { group, partitions: listOf(partitions) },
+        facts: [
+          { kind: 'group', group, state: 'PreparingRebalance', kept: { member, partitions } },
+        ],
+      };
+    },
     response({ generationId: generation, members }, { groupId: group }) {
       const common = {
         label: `generation ${generation}`,
@@ -136,6 +149,15 @@ export function namesOf(
   return topics.flatMap(({ topicId, partitions }) =>
     partitions.map((each) => `${topicName('', topicId, context)}-${each}`),
   );
+}
+
+function ownedIn(subscription: Uint8Array = new Uint8Array()): readonly string[] {
+  try {
+    return decodeSubscription(subscription).owned.map((each) => `${each.topic}-${each.partition}`);
+  } catch {
+    // The tap cuts long frames.
+    return [];
+  }
 }
 
 function committedBy({ topics }: OffsetCommitRequest): Record<string, number> {
