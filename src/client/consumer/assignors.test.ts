@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { cooperativeStickyAssignor, rangeAssignor, roundRobinAssignor } from './assignors.ts';
+import { readConsumerConfig } from './consumer-config.ts';
 
 const subscriptions = (members: Readonly<Record<string, readonly string[]>>) =>
   new Map(
@@ -50,4 +51,9 @@ test('sticky balances members with different topics', () => {
     C1: 'b0 b1',
     C2: 'c0 c1 c2',
   });
+});
+
+test('a mistyped assignor gets the names of the known ones', () => {
+  const settings = { 'bootstrap.servers': 'a:1', 'partition.assignment.strategy': 'RangeAssigner' };
+  expect(() => readConsumerConfig(settings)).toThrow(/RangeAssigner. .* RangeAssignor, /);
 });

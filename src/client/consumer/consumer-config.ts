@@ -80,6 +80,9 @@ function readAssignors(reader: ConfigReader): readonly Assignor[] {
   return names.map((name) => {
     const assignor = assignorsByName.get(name);
     if (assignor !== undefined) return assignor;
-    throw new ConfigError(`partition.assignment.strategy ${name} is not supported yet`);
+    const classes = [...assignorsByName.keys()].filter((each) => each.endsWith('Assignor'));
+    throw new ConfigError(
+      `Unknown partition.assignment.strategy ${name}. This client has ${classes.join(', ')}.`,
+    );
   });
 }
