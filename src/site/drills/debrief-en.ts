@@ -197,7 +197,7 @@ export const debriefsEn: Debriefs = {
     diagnosis:
       'The producer is fenced, and a restart helps only for seconds. So another program keeps registering the same id.',
     repair:
-      'Give the job its own id. Then restart `{producer}`, because a fenced producer never recovers.',
+      'Give the job its own id. Then restart `{producer}`, because no retry helps a fenced producer. Stopping the job is only a stopgap: the fault returns with its next start.',
     lesson:
       'Transactional ids are global in a cluster. Build them from the service’s name and the instance, and protect the prefix with an ACL.',
   },

@@ -157,7 +157,8 @@ export const debriefsZh: Debriefs = {
     cause:
       '`{machine}` 上的 `{job}` 和 `{producer}` 都配置了 `transactional.id={id}`。它每运行一次，生产者 epoch 就增大一次，`{producer}` 随即被隔离。两者写的主题不同也没有用。',
     diagnosis: '生产者被隔离，重启后只能正常几秒，说明有别的程序在反复注册同一个 id。',
-    repair: '给定时任务换一个 id，再重启 `{producer}`，因为被隔离的生产者不会自行恢复。',
+    repair:
+      '给定时任务换一个 id，再重启 `{producer}`，因为被隔离的生产者怎么重试都不会恢复。停掉定时任务只是权宜之计，它一启动，故障就会重现。',
     lesson: '事务 id 在整个集群里是全局的。用服务名加实例编号来命名，并用 ACL 保护这个前缀。',
   },
   'shared-instance-id': {
