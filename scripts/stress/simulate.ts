@@ -3,12 +3,11 @@
 // Simulates seeds on all cores. Prints the story of each seed that breaks a theorem. With
 // `--mutants`, it breaks one rule of the nodes at a time and looks for the first of 1,000 seeds
 // that finds this.
-import { type ChildProcess, fork } from 'node:child_process';
-import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { mutants, simulateMutant } from '../../src/testing/simulator/mutants.ts';
 import { simulate } from '../../src/testing/simulator/simulate.ts';
 import { report, type Scenario, scenarios } from '../../src/testing/simulator/simulation.ts';
+import { onAllCores, serveJobs } from '../all-cores.ts';
 
 /** A seed for a worker to simulate. */
 interface Job {
@@ -35,20 +34,10 @@ interface Outcome extends Job {
 
 const REPORTS_MAX = 3;
 const MUTANT_SEEDS = 1000;
-/**
- * A finished seed leaves almost no live objects, so a large young generation needs little garbage
- * collection. One thread for it is enough, because all cores are busy.
- */
-const WORKER_OPTIONS = [
-  '--min-semi-space-size=128',
-  '--max-semi-space-size=128',
-  '--initial-old-space-size=1000',
-  '--single-threaded-gc',
-];
 const PROGRESS_EVERY_MS = 10_000;
 
 if (process.send === undefined) await main();
-else serve();
+else serveJobs((job: Job | MutantJob) => ('mutant' in job ? findMutant(job) : simulateOne(job)));
 
 async function main(): Promise<void> {
   const { values } = parseArgs({
@@ -113,7 +102,7 @@ async function simulateMany(jobs: Generator<Job>, scenario: Scenario): Promise<n
   const progress = setInterval(() => {
     console.log(`${scenario}: ${done} seeds after ${seconds()} s, ${broken.size} theorems broken`);
   }, PROGRESS_EVERY_MS);
-  await onAllCores<Job, Outcome>(jobs, (outcome) => {
+  await onAllCores<Outcome>(import.meta.filename, jobs, (outcome) => {
     done++;
     for (const [name, count] of Object.entries(outcome.counts)) {
       totals.set(name, (totals.get(name) ?? 0) + count);
@@ -132,53 +121,6 @@ async function simulateMany(jobs: Generator<Job>, scenario: Scenario): Promise<n
     `${scenario}: ${done} seeds in ${seconds()} s; ${done - bad} keep every theorem, ${bad} break one; in them ${counts}`,
   );
   return bad;
-}
-
-async function onAllCores<J extends Job | MutantJob, O>(
-  jobs: Iterator<J>,
-  onOutcome: (outcome: O) => void,
-): Promise<void> {
-  const workers = Array.from({ length: availableParallelism() }, () =>
-    fork(import.meta.filename, { execArgv: [...process.execArgv, ...WORKER_OPTIONS] }),
-  );
-  await Promise.all(workers.map((worker) => keepBusy(worker, jobs, onOutcome)));
-}
-
-function keepBusy<J extends Job | MutantJob, O>(
-  worker: ChildProcess,
-  jobs: Iterator<J>,
-  onOutcome: (outcome: O) => void,
-): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const next = () => {
-      const { value, done } = jobs.next();
-      if (done) worker.disconnect();
-      else worker.send(value);
-    };
-    worker.on('message', (outcome: O) => {
-      onOutcome(outcome);
-      next();
-    });
-    worker.on('exit', (code) => {
-      if (code === 0) resolve();
-      else reject(new Error(`a worker ended with ${code}`));
-    });
-    next();
-  });
-}
-
-/** The code of a worker: simulates one seed after another. */
-function serve(): void {
-  process.on('message', (job: Job | MutantJob) => {
-    const work = 'mutant' in job ? findMutant(job) : simulateOne(job);
-    work.then(
-      (outcome) => process.send?.(outcome),
-      (error: unknown) => {
-        console.error(`${JSON.stringify(job)}:`, error);
-        process.exit(1);
-      },
-    );
-  });
 }
 
 async function simulateOne(job: Job): Promise<Outcome> {
@@ -208,7 +150,7 @@ async function findMutant({ mutant: name }: MutantJob): Promise<MutantOutcome> {
 async function findMutants(): Promise<number> {
   let missed = 0;
   const jobs = mutants.map(({ name }) => ({ mutant: name }));
-  await onAllCores<MutantJob, MutantOutcome>(jobs.values(), ({ isNoticed, text }) => {
+  await onAllCores<MutantOutcome>(import.meta.filename, jobs.values(), ({ isNoticed, text }) => {
     if (!isNoticed) missed++;
     console.log(text);
   });
