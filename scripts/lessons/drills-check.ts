@@ -3,6 +3,12 @@
 import { parseArgs } from 'node:util';
 import { faultIdOf, faultIds, findSeed, parseSeed } from '../../src/drills/seed.ts';
 import { proveRepair, proveShortcut } from '../../src/testing/drills/prove-drill.ts';
+import { onAllCores, serveJobs } from '../all-cores.ts';
+
+interface Outcome {
+  readonly seed: number;
+  readonly problems: readonly string[];
+}
 
 const { values, positionals } = parseArgs({
   options: { from: { type: 'string', default: '1' } },
@@ -21,15 +27,24 @@ function seedsOf(word: string): readonly number[] {
   return [first, findSeed([fault], first + 1)];
 }
 
-const seeds = (positionals.length === 0 ? faultIds : positionals).flatMap(seedsOf);
-let failed = 0;
-for (const seed of seeds) {
+async function proveSeed(seed: number): Promise<Outcome> {
   const problems: string[] = [];
   for (const prove of [proveRepair, proveShortcut])
     await prove(seed).catch((error: Error) => problems.push(error.message));
-  console.log(`${problems.length === 0 ? 'ok  ' : 'FAIL'} ${faultIdOf(seed)}, seed ${seed}`);
-  for (const problem of problems) console.log(problem.replaceAll(/^/gm, '     '));
-  if (0 < problems.length) failed += 1;
+  return { seed, problems };
 }
-console.log(`${seeds.length - failed} passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
+
+async function main(): Promise<void> {
+  const seeds = (positionals.length === 0 ? faultIds : positionals).flatMap(seedsOf);
+  let passed = 0;
+  await onAllCores<Outcome>(import.meta.filename, seeds.values(), ({ seed, problems }) => {
+    console.log(`${problems.length === 0 ? 'ok  ' : 'FAIL'} ${faultIdOf(seed)}, seed ${seed}`);
+    for (const problem of problems) console.log(problem.replaceAll(/^/gm, '     '));
+    if (problems.length === 0) passed += 1;
+  });
+  console.log(`${passed} passed, ${seeds.length - passed} failed`);
+  process.exitCode = passed === seeds.length ? 0 : 1;
+}
+
+if (process.send === undefined) await main();
+else serveJobs(proveSeed);
