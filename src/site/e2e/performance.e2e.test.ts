@@ -98,10 +98,12 @@ test('on plain http, runs are compared, searched for their limit, pasted and exp
   await create('load', '2');
   await page.evaluate(`lab.network.delay('worker1', 'worker2', 10)`);
   for (const size of [8192, 16384]) {
-    await produce('load', `acks=1 batch.size=$((${size}))`, { records: 3000 });
+    await produce('load', `acks=1 batch.size=$((${size})) lingr=${size}`, { records: 3000 });
     await lastRow.filter({ hasText: `${size}`, hasNotText: 'running' }).waitFor();
   }
-  expect(await lastRow.textContent()).toContain('batch.size 8192 → 16384');
+  expect(await lastRow.textContent()).toContain(
+    'batch.size 8192 → 16384lingr 8192 → 16384 (unknown setting',
+  );
   await pane.getByLabel('Overlay run 1').check();
   await expect.poll(() => pane.locator('polyline').count()).toBe(6);
   await page.mouse.move(0, 0);

@@ -7,6 +7,7 @@ import {
   runBefore,
 } from '../../../../course/perf/compare-runs.ts';
 import { perfSettings } from '../../../../course/perf-settings.ts';
+import { ignoresProperty } from '../../../../runtime/ignored-properties.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { Button } from '../../controls.tsx';
 import { formatNumber, formatShare, text } from './format.ts';
@@ -109,10 +110,16 @@ function Changes({ run, comparison }: Row): VNode {
         <code key={name}>
           {name} {comparison && `${from} → `}
           <b>{to}</b>
+          {isIgnored(name, run) && ` (${text.unknownSetting})`}
         </code>
       ))}
     </>
   );
+}
+
+/** A pasted run may come from a Kafka that knows more settings. */
+function isIgnored(name: string, { command, state }: ListedRun): boolean {
+  return state !== 'pasted' && ignoresProperty(command, name);
 }
 
 function Difference({ difference, isWithinSpread }: Comparison): VNode | null {
