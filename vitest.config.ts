@@ -57,7 +57,7 @@ const withoutSessions = interop(
   'transactions-on-disk',
 );
 
-/** They run on Apache Kafka what a recording or a lesson's solution guards on ours. */
+/** They run on Apache Kafka what a recording or a lesson's solution guards on ours, or mix its nodes with ours. */
 const comparisons = interop(
   'same-answers',
   'same-decisions',
@@ -70,6 +70,7 @@ const comparisons = interop(
   'flink',
   'secured-apache',
   'older-apache',
+  'apache-broker',
   'schema-registry',
 );
 
@@ -137,7 +138,12 @@ const projects = {
     include: interop('*'),
     exclude: [...clients, ...withoutSessions, ...comparisons, ...longKills, ...frameworks],
   },
-  comparisons: { ...withProcesses, ...oneAtOnce, include: comparisons },
+  comparisons: {
+    ...withProcesses,
+    ...oneAtOnce,
+    include: [...comparisons, ...interop('efak-apache')],
+    provide: { everyRelease: true },
+  },
   frameworks: { ...withProcesses, ...oneAtOnce, include: frameworks },
   kills: { ...withProcesses, ...oneAtOnce, include: longKills },
   e2e: { ...inChromium, ...twoAtOnce, include: firstSteps },

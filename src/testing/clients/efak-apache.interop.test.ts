@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import { Admin } from '../../client/admin/admin.ts';
 import { Producer } from '../../client/producer/producer.ts';
 import { freePort } from '../../host/nodejs/free-port.ts';
@@ -25,7 +25,8 @@ import { eventually } from './eventually.ts';
 const released = findApacheKafka({ fetch: false });
 /** Each cluster with the tools that write to it and show its lag. */
 const clusters = [
-  ['Apache Kafka 3.8.0', released, startApache],
+  // Our brokers already respond like this release, so only `comparisons` repeats the tests on it.
+  ...(inject('everyRelease') ? [['Apache Kafka 3.8.0', released, startApache]] : []),
   ['Apache Kafka 4.4.0', findApacheKafka4({ fetch: false }), startApache],
   ['three of our brokers', released, startOurs],
 ] as const;
