@@ -15,6 +15,7 @@ import { gunzipSync } from 'node:zlib';
 import type { LabFile } from '../course/lesson.ts';
 import { archiveFile } from '../runtime/archives.ts';
 import type { HostCalls } from '../runtime/host-calls.ts';
+import { homeFolder, kafkaHome } from '../runtime/lab-paths.ts';
 import type { FileContent } from '../runtime/provider.ts';
 import { RpcClient } from '../runtime/rpc.ts';
 import type { ContainerBoot } from '../runtime/web-container/boot-request.ts';
@@ -43,7 +44,7 @@ export class HeadlessLab {
     this.#process.stdout.setEncoding('utf8').on('data', (text: string) => this.#line.receive(text));
     const files = toOverlay(lessonFiles, {});
     const archives = downloads.map((name) => [
-      `/home/learner/${name}`,
+      `${homeFolder}/${name}`,
       { content: readFileSync(join(sandboxes, archiveFile(name))) },
     ]);
     await this.#kernel.call('boot', {
@@ -106,7 +107,7 @@ function kafkaHomeFiles(): Readonly<Record<string, FileContent>> {
   const files = readdirSync(home, { recursive: true, encoding: 'utf8' })
     .filter((path) => /^(bin|config)/.test(path) && statSync(join(home, path)).isFile())
     .map((path) => [
-      `/opt/kafka_2.13-3.8.0/${path.replaceAll('\\', '/')}`,
+      `${kafkaHome}/${path.replaceAll('\\', '/')}`,
       { content: readFileSync(join(home, path)) },
     ]);
   return Object.fromEntries(files);

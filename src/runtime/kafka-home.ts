@@ -1,7 +1,5 @@
+import { kafkaHome } from './lab-paths.ts';
 import type { FileContent } from './provider.ts';
-
-export const kafkaVersion = '3.8.0';
-export const kafkaHome = `/opt/kafka_2.13-${kafkaVersion}`;
 
 const sources = import.meta.glob<string>(
   ['../../sandboxes/kafka/bin/*', '../../sandboxes/kafka/config/**/*'],

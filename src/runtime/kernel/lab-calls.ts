@@ -1,8 +1,8 @@
 import type { ProcessInfo } from '../../base/program.ts';
+import { homeFolder } from '../lab-paths.ts';
 import type { Handlers } from '../rpc.ts';
 import type { LabState, LinkRequest, SystemCalls } from '../system-calls.ts';
 import type { KernelServices } from './kernel-services.ts';
-import { homeFolder } from './machine.ts';
 import { spawnDetached } from './process-calls.ts';
 
 type Calls = Pick<

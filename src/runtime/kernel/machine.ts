@@ -1,5 +1,6 @@
 import { baseName } from '../../base/paths.ts';
 import type { LabDisk } from '../disk/lab-disk.ts';
+import { homeFolder, kafkaHome } from '../lab-paths.ts';
 import type { FileContent } from '../provider.ts';
 import { programFile } from './executable.ts';
 import { addressOf } from './switchboard.ts';
@@ -20,8 +21,6 @@ export interface MachinePlan {
   readonly env?: Machine['environment'] | undefined;
 }
 
-const kafkaHome = '/opt/kafka_2.13-3.8.0';
-export const homeFolder = '/home/learner';
 /** The folder in which the course installs EFAK. */
 const efakFolder = '/app/kafka/eagle';
 /** Scripts of Java programs check for this folder. Simplified: it contains no Java. */

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { homeFolder } from '../../runtime/kernel/machine.ts';
 import type { VirtualFiles } from '../../runtime/kernel/virtual-files.ts';
+import { homeFolder } from '../../runtime/lab-paths.ts';
 
 const fileBytesMax = 8_388_608;
 /** Packages and npm's cache stay in the container. */

@@ -1,8 +1,8 @@
 import type { LabSettings } from '../../course/lesson.ts';
 import { archiveFile } from '../../runtime/archives.ts';
+import { homeFolder } from '../../runtime/lab-paths.ts';
 import type { BootOptions } from '../../runtime/provider.ts';
 
-const homeFolder = '/home/learner';
 const addresses = import.meta.glob<string>('../../../sandboxes/*.tgz', {
   query: '?url',
   import: 'default',

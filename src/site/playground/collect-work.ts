@@ -1,9 +1,9 @@
 import { efakArchive } from '../../runtime/archives.ts';
 import { kafkaHomeFiles } from '../../runtime/kafka-home.ts';
+import { configFolder, homeFolder } from '../../runtime/lab-paths.ts';
 import type { Sandbox } from '../../runtime/provider.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
 import { pathsBelow } from '../transfer/folder-paths.ts';
-import { configFolder, homeFolder } from './setups.ts';
 import { linkLimits, type SharedFile } from './share-link.ts';
 
 /** What a visitor has done on the machines of a setup. */

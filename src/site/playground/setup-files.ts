@@ -1,6 +1,7 @@
 import type { SavedFiles } from '../../course/progress.ts';
 import { efakArchive } from '../../runtime/archives.ts';
-import { configFolder, efakScript, homeFolder, machinesOf, type SetupName } from './setups.ts';
+import { configFolder, homeFolder } from '../../runtime/lab-paths.ts';
+import { efakScript, machinesOf, type SetupName } from './setups.ts';
 
 /** What a setup adds to fresh machines. */
 export interface SetupPlan {

@@ -3,8 +3,6 @@ export const setupNames = ['single', 'kraft', 'zookeeper'] as const;
 /** One broker, three KRaft nodes, or three brokers with ZooKeeper. */
 export type SetupName = (typeof setupNames)[number];
 
-export const homeFolder = '/home/learner';
-export const configFolder = '/opt/kafka_2.13-3.8.0/config';
 export const efakScript = 'start-efak.sh';
 export const efakUrl = 'http://worker1:8048/';
 

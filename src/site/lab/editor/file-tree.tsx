@@ -2,6 +2,7 @@ import type { Signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { baseName, directoryName } from '../../../base/paths.ts';
+import { homeFolder, kafkaHome } from '../../../runtime/lab-paths.ts';
 import type { SandboxFiles } from '../../../runtime/provider.ts';
 import { MachineName } from '../controls.tsx';
 import { itemForKey } from '../list-keys.ts';
@@ -14,8 +15,7 @@ interface TreeProps {
   readonly onOpen: (file: FilePlace) => void;
 }
 
-export const homeFolder = '/home/learner';
-const roots = [homeFolder, '/opt/kafka_2.13-3.8.0'];
+const roots = [homeFolder, kafkaHome];
 /** A program may write to its log all the time. */
 const refreshMs = 300;
 

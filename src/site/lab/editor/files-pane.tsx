@@ -2,12 +2,13 @@ import { type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { baseName } from '../../../base/paths.ts';
+import { homeFolder } from '../../../runtime/lab-paths.ts';
 import { Button, IconButton } from '../controls.tsx';
 import type { Pane } from '../panes/pane.ts';
 import { viewPane } from '../panes/view-pane.tsx';
 import type { EditorContext } from './editor-context.ts';
 import { type Entry, FileActions } from './file-actions.ts';
-import { FileTree, homeFolder, isRoot } from './file-tree.tsx';
+import { FileTree, isRoot } from './file-tree.tsx';
 
 /** A question for a name. */
 interface Naming {

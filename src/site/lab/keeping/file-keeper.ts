@@ -5,6 +5,7 @@ import {
   withFile,
   withoutPath,
 } from '../../../course/progress.ts';
+import { configFolder, homeFolder } from '../../../runtime/lab-paths.ts';
 import type { Sandbox } from '../../../runtime/provider.ts';
 import { fileDeleted, filesArrived } from '../../islands/page-signals.ts';
 import { readSaves } from '../../work/drafts.ts';
@@ -21,7 +22,7 @@ import {
 type Content = { readonly text: string } | 'missing' | 'directory' | 'other';
 
 /** The folders with the learner's files. Logs and topics are not part of this. */
-const folders = ['/home/learner', '/opt/kafka_2.13-3.8.0/config'];
+const folders = [homeFolder, configFolder];
 const settleMs = 400;
 
 /**

@@ -2,6 +2,7 @@ import { checks } from 'virtual:brokerlab/checks';
 import type { LabReader } from '../../../course/check.ts';
 import type { LabAccess, ScratchAccess } from '../../../course/checks/lab-access.ts';
 import { RemoteViews } from '../../../runtime/control/remote-views.ts';
+import { homeFolder } from '../../../runtime/lab-paths.ts';
 import type { BootOptions, Sandbox } from '../../../runtime/provider.ts';
 import { classEnvironment, classGateway } from '../../classroom/class-gateway.ts';
 import type { LessonData } from '../../lessons/lesson-page.ts';
@@ -17,7 +18,6 @@ export interface CheckedMachines {
   readonly machinesStop: AbortSignal;
 }
 
-const home = '/home/learner';
 /** One checker serves all checks of a lab. */
 const viewsOf = new WeakMap<Sandbox, RemoteViews>();
 
@@ -78,7 +78,7 @@ async function withPrograms(sandbox: Sandbox, lesson: LessonData): Promise<BootO
       files[machine] = { ...files[machine], [path]: { content } };
     }
   };
-  for (const machine of sandbox.machines) await copy(machine, home);
+  for (const machine of sandbox.machines) await copy(machine, homeFolder);
   return files;
 }
 
@@ -106,7 +106,8 @@ async function bootScratch(
         if (exitCode !== 0) throw new Error(`${run}: exit code ${exitCode}\n${stderr}`);
       }
     },
-    write: (machine, path, text) => sandbox.files.write(machine, path.replace(/^~/, home), text),
+    write: (machine, path, text) =>
+      sandbox.files.write(machine, path.replace(/^~/, homeFolder), text),
     dispose() {
       stop.abort();
       return sandbox.dispose();
