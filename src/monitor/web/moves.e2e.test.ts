@@ -49,7 +49,7 @@ test('an operator plans a move, cancels it, and then lets it finish', async () =
     data: { username: 'admin', password: '123456' },
   });
   await page.goto(`${origin}/c/moves`);
-  await page.getByLabel('Topics, with commas').fill('orders');
+  await page.getByLabel('Topics, comma-separated').fill('orders');
   await page.getByLabel('Onto these brokers').fill(String(3 - source));
   const start = async () => {
     await page.getByRole('button', { name: 'Preview' }).click();

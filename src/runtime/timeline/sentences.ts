@@ -26,7 +26,7 @@ export const sentences = {
   storedOnLeader:
     '{from} acknowledges the write at offset {offset} of {partition}, without waiting for any follower.',
   replicate:
-    '{from} answers the follower’s waiting fetch with {partition} from offset {offset}, while the high watermark is {highWatermark}.',
+    '{from} responds to the follower’s waiting fetch with {partition} from offset {offset}, while the high watermark is {highWatermark}.',
   confirmOffset:
     '{from} fetches from offset {offset}, which tells the leader that it has stored everything before that.',
   confirmOffsets:
@@ -38,7 +38,7 @@ export const sentences = {
   askProducerId: '{from} asks for a producer id, which lets brokers recognise its retries.',
   producerId: '{to} gets the producer id {producerId}.',
 
-  deliver: '{from} answers the consumer’s fetch with {partition} from offset {offset}.',
+  deliver: '{from} responds to the consumer’s fetch with {partition} from offset {offset}.',
   acquire:
     '{to} gets records of {partitions}, which stay locked until it acknowledges them or the lock expires.',
   acknowledge: '{from} acknowledges the records that it has locked: {types}.',
@@ -78,7 +78,7 @@ export const sentences = {
   follow: '{from} accepts {to} as the leader of epoch {epoch}, and fetches from it.',
   resign:
     '{from} resigns as the leader of epoch {epoch}, so that {to} need not wait for a timeout.',
-  replicateMetadata: '{from} answers a fetch with new records of the metadata log: {types}.',
+  replicateMetadata: '{from} responds to a fetch with new records of the metadata log: {types}.',
   moveLeaders: 'The controller replicates its choice of new partition leaders: {leaders}.',
   fence:
     'The controller fences broker {broker}, which has shut down or missed broker.session.timeout.ms.',

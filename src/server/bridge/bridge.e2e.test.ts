@@ -37,7 +37,7 @@ test('a local producer reaches the lab, shows in the frames, and survives a relo
     page,
     bridge.code.replace(/\d/, (digit) => (digit === '1' ? '2' : '1')),
   );
-  await page.getByText('That is not the code').waitFor();
+  await page.getByText('Wrong code. Compare').waitFor();
   expect(await problemsOf(page)).toEqual([]);
   await pair(page, bridge);
   const producer = kafka.producer();
@@ -78,7 +78,7 @@ test('a local producer reaches the lab, shows in the frames, and survives a relo
 test('under a class’s policy on plain http, only the lab’s own brokers are passed on', async () => {
   const { bridge, page, exec } = await setUp(true);
   await enterCode(page, `1234-5678-${(await freeBridgePorts()).pagePort}`);
-  await page.getByText('The browser forbids this page').waitFor();
+  await page.getByText('The browser blocks connections from this page').waitFor();
   await pair(page, bridge);
   await page.getByRole('button', { name: 'Bridge on' }).click();
   await exec(`node -e "require('net').createServer().listen(8000)" > /dev/null 2>&1 &`);

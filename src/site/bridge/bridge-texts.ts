@@ -22,7 +22,7 @@ const en = {
   confined:
     'A shared or embedded lab cannot use the bridge, because it may run someone else’s code. Open the playground itself.',
   noCode: 'A pairing code looks like 1234-5678. Copy it from the bridge’s terminal.',
-  wrongCode: 'That is not the code. Compare it with the last one that the bridge printed.',
+  wrongCode: 'Wrong code. Compare it with the last one that the bridge printed.',
   deadCode:
     'The code has expired, was used, or was mistyped five times. Press Enter in the bridge’s terminal for a new one.',
   unknownToken: 'The bridge was restarted or paired with another tab. Type a new code.',
@@ -30,11 +30,11 @@ const en = {
     'Another tab now uses the bridge. To take it back, press Enter in the bridge’s terminal and type the new code.',
   lost: 'The bridge has stopped. Start it again and type the new code.',
   unreachable:
-    'The bridge does not respond. If it is running, the browser forbids the connection: allow local network access in this site’s settings. Safari always forbids it on https, so use Chrome, Edge or Firefox.',
+    'The bridge is not responding. If it is running, the browser is blocking the connection: allow local network access in this site’s settings. Safari always blocks it on https, so use Chrome, Edge or Firefox.',
   plainHttp:
-    'The bridge does not respond. If it is running, the browser forbids the connection because this page uses plain http. Open the course over https or from localhost.',
+    'The bridge is not responding. If it is running, the browser is blocking the connection because this page uses plain http. Open the course over https or from localhost.',
   forbidden:
-    'The browser forbids this page to connect to the bridge. In a class, start the bridge without --page-port. Otherwise open the course from localhost, or in another browser.',
+    'The browser blocks connections from this page to the bridge. In a class, start the bridge without --page-port. Otherwise open the course from localhost, or in another browser.',
   projectTitle: 'Do this lesson in Java',
   projectIntro:
     'Download the lesson’s programs as a Maven project, and run them in your IDE with JDK 17 or later. They reach the lab in this tab through the bridge.',

@@ -20,7 +20,7 @@ export const debriefsEn: Debriefs = {
     diagnosis:
       'The producer’s log has a host name that is not in its configuration. It can only have come from a broker’s metadata.',
     repair:
-      'Correct `advertised.listeners` and restart that broker. The producer then sends what has waited.',
+      'Correct `advertised.listeners` and restart that broker. The producer then sends its backlog.',
     lesson:
       '`bootstrap.servers` serves only the first request. Test each broker’s advertised address from the clients’ network.',
   },
@@ -83,7 +83,7 @@ export const debriefsEn: Debriefs = {
     repair:
       'Put the port back and restart both nodes. Their data is intact, so do not format them.',
     lesson:
-      'Restart one node at a time. Go on only when `kafka-metadata-quorum.sh describe --replication` shows that it has caught up.',
+      'Restart one node at a time. Continue only when `kafka-metadata-quorum.sh describe --replication` shows that it has caught up.',
   },
   'last-replica': {
     title: 'the last in-sync replica is down',
@@ -94,7 +94,7 @@ export const debriefsEn: Debriefs = {
     repair:
       'Correct `log.dirs` and start the broker. An unclean election would be quicker and would lose acknowledged records.',
     lesson:
-      'Two replicas with `min.insync.replicas=1` can leave a record on one disk. Use three and two. Never format a directory only because a broker asks for it.',
+      'Two replicas with `min.insync.replicas=1` can leave a record on one disk. Use three replicas with a minimum of two. Never format a directory only because a broker asks for it.',
   },
   quota: {
     title: 'a quota in the wrong unit',
@@ -123,25 +123,25 @@ export const debriefsEn: Debriefs = {
     cause:
       'A test message that is not JSON was written to `{topic}`. The consumer fails on it, restarts at its committed offset, and fails again. All later records of that partition wait.',
     diagnosis:
-      'Each failure names the same partition and offset. The group’s offset stands exactly there.',
+      'Each failure names the same partition and offset. The group’s committed offset is that same offset.',
     repair:
-      'Stop the consumer and move that one partition on by one offset. `--to-latest` would also skip the good records behind it.',
+      'Stop the consumer and advance the offset of that partition by one. `--to-latest` would also skip the good records after it.',
     lesson:
       'Let the consumer send unreadable records to a dead-letter topic. Allow only the owning service to write to a topic.',
   },
   'large-record': {
     title: 'a record that is too large',
     cause:
-      '`{topic}` has `max.message.bytes={limit}`, which was meant as {megabytes} MB. The broker refuses a record with an attachment of 12 KB. The producer does not pass a refused record, so all later ones wait.',
+      '`{topic}` has `max.message.bytes={limit}`, which was meant as {megabytes} MB. The broker refuses a record with an attachment of 12 KB. The producer does not skip a rejected record, so all later ones wait.',
     diagnosis: 'The producer fails with RecordTooLargeException, always for the same record.',
     repair: 'Raise the topic’s limit. The producer’s next retry succeeds.',
     lesson:
-      'A retry never cures this error. Check the size when you accept a record, and keep large files outside Kafka.',
+      'Retrying never fixes this error. Check the size when you accept a record, and keep large files outside Kafka.',
   },
   'first-acl': {
     title: 'the first ACL locks all others out',
     cause:
-      'The brokers have `allow.everyone.if.no.acl.found=true`, and the services relied on it. Then `{user}` got the right to read `{topic}`. A resource with an ACL allows only what its ACLs allow.',
+      'The brokers have `allow.everyone.if.no.acl.found=true`, and the services relied on it. Then `{user}` was granted permission to read `{topic}`. A resource with an ACL allows only what its ACLs allow.',
     diagnosis: 'The services get TopicAuthorizationException. No ACL lets them read or write.',
     repair:
       'Let the producer write and the consumer read. Their user names are in their configuration.',
@@ -177,7 +177,7 @@ export const debriefsEn: Debriefs = {
       'The consumer’s commits time out. The only partition without a leader is an internal one.',
     repair: 'Start the broker, and then add replicas with a reassignment.',
     lesson:
-      '`offsets.topic.replication.factor` counts only when the topic is created. Check the internal topics of a cluster that began as one broker.',
+      '`offsets.topic.replication.factor` applies only when the topic is created. Check the internal topics of a cluster that began as one broker.',
   },
   'rotated-password': {
     title: 'a password was rotated on one side',
@@ -204,7 +204,7 @@ export const debriefsEn: Debriefs = {
   'shared-instance-id': {
     title: 'six consumers share an instance id',
     cause:
-      '`{consumer}` passes `group.instance.id={id}` to all six threads. The coordinator takes each one for a restart of the same static member, and fences the previous one. One thread at a time has all partitions.',
+      '`{consumer}` passes `group.instance.id={id}` to all six threads. The coordinator treats each one as a restart of the same static member, and fences the previous one. One thread at a time has all partitions.',
     diagnosis:
       'Threads fail with FencedInstanceIdException. The group is stable, but has only one member.',
     repair:
@@ -217,7 +217,7 @@ export const debriefsEn: Debriefs = {
     cause:
       '`{producer}` was deployed with `schema.version=2`, which renames the field `id` to `number`. Kafka accepts any bytes. `{consumer}` needs `id`, so it cannot read any new record.',
     diagnosis:
-      'Deserialization fails in every partition, so this is more than one bad record. New records have other fields than those in the journal.',
+      'Deserialization fails in every partition, so this is more than one bad record. The fields of new records differ from those in the journal.',
     repair:
       'Roll the producer back. The unreadable records stay in the topic, so move the group past them, and send them again from the journal.',
     lesson:

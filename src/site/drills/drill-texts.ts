@@ -9,7 +9,7 @@ const en = {
   number: 'Drill {seed}',
   another: 'Another drill',
   badSeed:
-    '“{seed}” is not the number of a drill. A number is from 1 to {max}. Here is drill {instead} instead.',
+    '“{seed}” is not a drill number. Drills are numbered from 1 to {max}. Here is drill {instead} instead.',
   from: 'From customer support',
   timeSpent: 'Time spent {time}',
   lag: 'Lag: records accepted and not yet processed',
@@ -66,7 +66,7 @@ const en = {
   completeFound: 'Missing records: {1}. Processed but never accepted: {2}. Deleted topics: {3}.',
   completeAdvice:
     'Skipped records may still be in Kafka, and the journal has all of them. If you deleted the topic, or the consumer processed a record that was never accepted, start the drill again.',
-  safe: 'The cluster is whole and can lose one broker. The topic keeps records for a day or more.',
+  safe: 'The cluster is healthy and can survive the loss of one broker. The topic retains records for at least a day.',
   safeFound:
     'Brokers: {1}. Partitions with a replica out of sync: {2}. The topic: {3} replicas, min.insync.replicas={4}, {5} hours. Replicas of __consumer_offsets: {6}.',
   safeBrokerDown: 'Broker {node} is not in service.',
@@ -77,7 +77,7 @@ const en = {
   safeAdvice:
     'All three brokers must run with their replicas in sync. `min.insync.replicas` must be one below the topic’s number of replicas. `__consumer_offsets` needs more than one replica.',
   hintLogs:
-    'Follow a record. Does Kafka acknowledge it, and does the consumer get it? The logs of both services say so every five seconds: `tail /var/log/*.log`.',
+    'Follow a record. Does Kafka acknowledge it, and does the consumer get it? Both services log this every five seconds: `tail /var/log/*.log`.',
   hintTools:
     'Ask Kafka. `kafka-consumer-groups.sh --describe` shows the lag and the reader of each partition. `kafka-topics.sh --describe` shows leaders, replicas and settings.',
   giveUp: 'Give up and show the debrief',
@@ -91,7 +91,7 @@ const en = {
   runLabel: 'Run on app: {command}',
   solved: 'Faults solved: {count} of {all}',
   solvedNone: 'A fault is listed here when you have solved it in this browser.',
-  again: 'Play it with other names and numbers',
+  again: 'Replay it with different names and numbers',
 };
 
 const zh: typeof en = {

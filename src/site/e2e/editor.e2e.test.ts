@@ -161,7 +161,7 @@ test('files are created, renamed, uploaded, downloaded and deleted, and Java lea
   const upload = { name: 'gbk.txt', mimeType: 'text/plain', buffer: gbk };
   await page.locator('.files input[type=file]').setInputFiles(upload);
   await page.getByRole('treeitem', { name: 'gbk.txt' }).click();
-  await page.getByText('gbk.txt is not text in UTF-8').waitFor();
+  await page.getByText('gbk.txt is not UTF-8 text').waitFor();
   const [saved] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
   expect(readFileSync(await saved.path())).toEqual(gbk);
   page.once('dialog', (dialog) => void dialog.accept());

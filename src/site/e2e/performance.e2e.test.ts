@@ -119,7 +119,7 @@ test('on plain http, runs are compared, searched for their limit, pasted and exp
   await page.getByRole('button', { name: 'Paste output' }).click();
   await pane.getByRole('textbox').fill('Connection refused');
   await pane.getByRole('button', { name: 'Add to the table' }).click();
-  await pane.getByText('This text has no run').waitFor();
+  await pane.getByText('No run was found in this text').waitFor();
   await pane.getByRole('textbox').fill(screen);
   await pane.getByRole('button', { name: 'Add to the table' }).click();
   await type(`kafka-consumer-perf-test.sh ${server} --topic load --messages 6000\n`);

@@ -98,13 +98,14 @@ export const classEn = {
   switchClass: 'Switch',
   joinAnother: 'Join another class',
   joinAnotherUse:
-    'Only for your own classes: they share this browser’s files. Anybody else must sign you out first.',
+    'Join only your own classes, because they share this browser’s files. Anybody else must sign you out first.',
   signOutFirst: '{name} is signed in to this class here. Sign out first.',
   samePerson:
     'This browser holds the work of {name}, and it would become yours. Are you the same person?',
   leftWork: 'This browser still holds the work of {name}.',
   deleteLeft: 'Delete it',
-  deleteLeftSure: 'Delete the work of {name} in this browser? What the class has stored stays.',
+  deleteLeftSure:
+    'Delete the work of {name} in this browser? The copy stored in the class is not deleted.',
   bothKept:
     'You edited a file on two computers. Both versions are saved. The other computer’s version is now {names}.',
   filesLeftOut:
@@ -141,7 +142,7 @@ export const classEn = {
   handInSaved: 'The file is in your downloads. Send it to your instructor as it is.',
   handInNotSaved: 'The file could not be created. Reload the page and try again.',
   diskFull:
-    'Your topics in the class’s cluster take more than {size} MiB, so writing to them fails with an authorization error. Delete a topic with kafka-topics.sh --delete to write again.',
+    'Your topics in the class’s cluster use more than {size} MiB, so writing to them fails with an authorization error. Delete a topic with kafka-topics.sh --delete to write again.',
   drills: 'On-call drills',
   withdraw: 'Withdraw',
   withdrawSure:

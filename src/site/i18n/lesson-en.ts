@@ -72,7 +72,7 @@ export const en = {
   starting: 'Starting',
   labNeedsScript: 'You can read the text without JavaScript, but the lab needs it.',
   oldBrowser:
-    'You can read the course, but this browser is too old for the lab. It needs Chrome or Edge 109, Firefox 115, Safari 16.4, or a later one.',
+    'You can read the course, but this browser is too old for the lab. It needs at least Chrome or Edge 109, Firefox 115, or Safari 16.4.',
   labFailed: 'The lab did not start: {reason}',
   tryAgain: 'Try again',
   inTab: 'Runs in this tab. Your work is saved.',
@@ -125,7 +125,7 @@ export const en = {
   connectLocal: 'Connect local programs',
   screenReader: 'Screen-reader mode in terminals',
   provider: 'Where the lab runs',
-  providerRestart: 'The lab restarts when this changes.',
+  providerRestart: 'Changing this restarts the lab.',
   providerTesting: 'Testing the connection …',
   providerRefused: 'The lab keeps running in this tab. {reason}',
   reset: 'Reset lab',

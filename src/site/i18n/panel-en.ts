@@ -27,7 +27,7 @@ export const panelEn = {
   onePartitionFine: '1 partition, in sync',
   partitionsTroubled: '{under} of {count} partitions under-replicated, {offline} without a leader',
   measured: 'Last election: {duration} without a leader',
-  measuredNone: 'Last election: no time without a leader was seen',
+  measuredNone: 'Last election: no leaderless period was observed',
   pauseMeasured: 'producers waited {duration}',
   howMeasured:
     'The panel’s own client measures these times over the network. The time without a leader starts when the connection to the old leader breaks, for example because its process is killed. If the connection stays open, it starts when no node responds as the leader. It ends when a node responds as the leader of a later epoch. The client asks ten times a second. The producers’ waiting time is the longest pause in which a partition with steady writes got no new records on all its in-sync replicas. The client reads this twice a second, so the time may be half a second off.',
@@ -125,7 +125,7 @@ export const panelEn = {
   isrGrown: '{partitions}: {node} is in sync again',
   leadersMoved: '{partitions}: leader {from} → {to}',
   partitionsOffline: '{partitions}: no leader',
-  partitionsOnline: '{partitions}: leader again, after {duration}',
+  partitionsOnline: '{partitions}: leader restored after {duration}',
   writesGoOn: '{partitions}: writes continue after a pause of {duration}',
   nobodyAnswersEvent: 'No node responds',
   answersAgain: 'Nodes respond again, after {duration}',

@@ -86,10 +86,10 @@ const en = {
   add: 'Add to the table',
   cancel: 'Cancel',
   noRun:
-    'This text has no run. Expected lines such as “50015 records sent, 10003.0 records/sec (9.77 MB/sec), 0.7 ms avg latency, 3.0 ms max latency.”, or the consumer test’s result.',
+    'No run was found in this text. Expected lines such as “50015 records sent, 10003.0 records/sec (9.77 MB/sec), 0.7 ms avg latency, 3.0 ms max latency.”, or the consumer test’s result.',
   tooLong: 'This text is longer than {count} characters. Paste one run at a time.',
   tooMany:
-    'The table holds {max} runs, and this would make {count}. Paste fewer, or delete some runs.',
+    'The table holds {max} runs, and this would bring it to {count}. Paste fewer, or delete some runs.',
   more: 'More actions for the runs',
   download: 'Download as CSV',
   remove: 'Delete the selected run',

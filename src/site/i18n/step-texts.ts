@@ -30,7 +30,7 @@ const en = {
     'Once this step is done, it is a good time for a break. Come back in the same browser to continue with your lab. The next session takes about {minutes} minutes.',
   retry: 'Retry this step',
   retryConfirm:
-    'Go back to the start of this step? Topics and records from this attempt are deleted. The lab may run the solutions of the earlier steps for that. Your programs and completed steps are not affected.',
+    'Go back to the start of this step? Topics and records from this attempt are deleted. To get there, the lab may run the solutions of the earlier steps. Your programs and completed steps are not affected.',
   retrying: 'Going back to the start of the step',
   retried: 'The lab is at the start of this step. Your programs are as you left them.',
   renewing: 'Setting up new machines for this step. Your programs are kept',

@@ -323,7 +323,7 @@ export const teachEn = {
   assistantsUse:
     'Assistants can help, lead and grade. They cannot edit assignments, learners or settings, erase or back up data, or see personal codes. New link, under All classes, also replaces this link.',
   timeZone: 'Time zone',
-  timeZoneUse: 'Days late follow the calendar in',
+  timeZoneUse: 'Time zone for counting days late',
   setTimeZone: 'Set time zone',
   move: 'Move',
   moveTarget: 'Move to another class, with all work',
@@ -372,7 +372,7 @@ export const teachEn = {
   corrections: 'Corrected by this update',
   failureStands: '{before} → {after} points. A failed Re-check stands until a later one passes.',
   passedAlone:
-    '{before} → {after} points. A merge had taken away a step that was passed before Show me.',
+    '{before} → {after} points. Merging two learners had removed a step that was passed before Show me was used.',
   calendarDays: '{before} → {after} days late, because of daylight saving time.',
   hardestSteps: 'Hardest steps',
   noHardSteps: 'Steps appear here when a check fails or a learner uses Show me.',

@@ -42,7 +42,7 @@ const en = {
   quiet: '{duration} later',
   flood: 'Gap: too much traffic. Frames missing from the next {duration}: {count}.',
   paused: 'Gap: the recording was paused for {duration}.',
-  dropped: 'Gap: each subject holds 3 MiB. Older arrows dropped: {count}.',
+  dropped: 'Gap: only 3 MiB are stored per subject. Older arrows dropped: {count}.',
   recordedRun: 'Recorded run.',
 } as const;
 

@@ -2,7 +2,7 @@ import { type Catalogue, named } from '../../ui/translate.ts';
 
 const en = {
   title: 'Playground',
-  intro: 'A cluster without a lesson. Each setup keeps its own topics and files in this browser.',
+  intro: 'A cluster without a lesson. Each setup stores its own topics and files in this browser.',
   shell: 'Shell',
   consumer: 'Consumer',
   setups: 'Cluster',
@@ -58,7 +58,7 @@ const en = {
   tooLarge:
     'This is too large for a link. The limits are {characters} characters, {unpackedKib} KiB unpacked, {files} files and {commands} commands.',
   hiddenCharacters:
-    'A command or a file’s name has control characters or invisible ones. A link must not have them.',
+    'A command or file name contains control characters or invisible characters, which are not allowed in a link.',
 };
 
 const zh: typeof en = {

@@ -7,7 +7,7 @@ const producer: readonly Row[] = [
   [
     'acks',
     'all',
-    'Who must have a batch before it counts as written: nobody (0), the leader (1), or all in-sync replicas (all).',
+    'Which replicas must acknowledge a batch before it counts as written: none (0), the leader (1), or all in-sync replicas (all).',
     '一个批次写到哪里才算成功：不等确认（0）、leader 已写入（1），或 ISR 中的全部副本已写入（all）。',
   ],
   [
@@ -49,7 +49,7 @@ const producer: readonly Row[] = [
   [
     'max.block.ms',
     '60000',
-    'How long sending waits for metadata or for room in the buffer.',
+    'How long sending waits for metadata or for free space in the buffer.',
     '发送时等待元数据或缓冲区空间的最长时间。',
   ],
   [
@@ -67,7 +67,7 @@ const producer: readonly Row[] = [
   [
     'retries',
     '2147483647',
-    'How often a batch is sent again after a temporary error.',
+    'How many times a batch is retried after a transient error.',
     '遇到可重试的错误时，一个批次最多重发几次。',
   ],
   [
@@ -94,13 +94,13 @@ const consumer: readonly Row[] = [
   [
     'enable.auto.commit',
     'true',
-    'Whether the consumer commits its offsets by itself.',
+    'Whether the consumer commits its offsets automatically.',
     '消费者是否自动提交 offset。',
   ],
   [
     'fetch.max.bytes',
     '52428800',
-    'Bytes that one fetch response should have at most.',
+    'Maximum size of a fetch response, in bytes.',
     '一次拉取最多返回多少字节。',
   ],
   [
@@ -136,7 +136,7 @@ const consumer: readonly Row[] = [
   [
     'max.partition.fetch.bytes',
     '1048576',
-    'Bytes that one fetch should return of each partition at most.',
+    'Maximum bytes that one fetch returns per partition.',
     '一次拉取中每个分区最多返回多少字节。',
   ],
   [
@@ -148,7 +148,7 @@ const consumer: readonly Row[] = [
   [
     'max.poll.records',
     '500',
-    'Records that one poll returns at most.',
+    'Maximum number of records that one poll returns.',
     '一次 poll 最多返回多少条记录。',
   ],
   [

@@ -3,7 +3,7 @@ import { type Catalogue, named } from '../../ui/translate.ts';
 const en = {
   title: 'Your progress',
   intro:
-    'Your passed steps and edited files exist only in this browser. One file takes them to another computer. Topics and their records stay here.',
+    'Your passed steps and edited files exist only in this browser. Export them as one file to move them to another computer. Topics and their records stay here.',
   needsScript: 'Exporting and importing need JavaScript.',
   exportTitle: 'Export',
   has: 'Passed steps in this browser: {steps}. Edited files: {files}.',
@@ -13,7 +13,7 @@ const en = {
   importAction: 'Choose an exported file',
   imported: 'Imported steps: {steps}. Imported files: {files}. Reload lessons that are open.',
   renamed:
-    'This browser has other versions of some files. The imported ones are beside them: {paths}',
+    'This browser has other versions of some files. The imported versions were saved next to them: {paths}',
   unknown: 'Left out, because this course has no such lesson: {ids}',
   unchanged: 'Nothing was changed.',
   tooLarge: '{name} is larger than {size} MiB.',
@@ -24,7 +24,7 @@ const en = {
   notStored: 'This browser cannot store the work, because its storage is full or blocked.',
   storedTitle: 'Stored in this browser',
   storedText:
-    'The course deletes nothing by itself. Machines take the most space, and new ones get your edited files.',
+    'Nothing is deleted automatically. Machines use the most space. If you delete them, your edited files are copied to the new ones.',
   nothingStored: 'Nothing yet. Lessons appear here once you start their labs.',
   lessonHas: 'Passed steps: {steps} · Edited files: {files}',
   drafts: 'Unsaved text: {names}',
@@ -42,7 +42,8 @@ const en = {
     'Delete these machines with their topics? Your passed steps and edited text files stay.',
   notDeleted: 'It could not be deleted. Reload the page and try again.',
   unreadable: 'This browser could not read your stored work. Reload the page and try again.',
-  tabIsSilent: 'Another tab with a lab does not respond, so the file may lack its last changes.',
+  tabIsSilent:
+    'Another tab with a lab is not responding, so its latest changes may be missing from the file.',
   noProgram: '{folder} has no JavaScript or TypeScript program.',
   projectTooLarge:
     '{folder} is too large for a download. The limits are {files} files and {size} MiB.',

@@ -17,7 +17,7 @@ export const alertsEn = {
   alertNORMAL: 'NORMAL',
   cannotDeliver: 'Cannot deliver: {obstacle}',
   noAlertHosts:
-    'efak.alert.hosts is not set, so alerts appear only on these pages. No webhook, robot or mail gets them.',
+    'efak.alert.hosts is not set, so alerts appear only on these pages. They are not sent by webhook, chat bot or email.',
   edit: 'Edit',
   editRule: 'Edit the rule',
   unchanged: 'unchanged',

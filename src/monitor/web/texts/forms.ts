@@ -81,7 +81,7 @@ export const formsEn = {
   topicsHarmed: 'Topics with offline or under-replicated partitions: {count}',
   'group-stuck': 'Seconds that a group is stuck above',
   howTargets:
-    'For several groups or topics, write a list with commas, or * for any text. Each gets its own alert.',
+    'For several groups or topics, enter a comma-separated list, or use * as a wildcard. Each gets its own alert.',
   targetsNow: 'Matches now: {count}',
 };
 

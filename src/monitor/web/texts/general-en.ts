@@ -7,7 +7,7 @@ export const generalEn = {
   username: 'Name',
   password: 'Password',
   changePassword: 'Change the password',
-  mustChange: 'Everybody knows the first password. Choose your own, with at least 8 characters.',
+  mustChange: 'The default password is public. Choose your own, with at least 8 characters.',
   currentPassword: 'Current password',
   newPassword: 'New password',
   cluster: 'Cluster',
@@ -21,7 +21,7 @@ export const generalEn = {
   zkNoController: 'No controller responds',
   zkSilent: 'down, or without a quorum',
   zkWhitelist:
-    'No server responds to this word. Check 4lw.commands.whitelist in zookeeper.properties.',
+    'No server responds to this four-letter command. Check 4lw.commands.whitelist in zookeeper.properties.',
   advice: 'KRaft brokers run on these hosts. Add this line:',
   disconnected: 'The connection to EFAK is lost. Trying again.',
   highWatermark: ', high watermark {offset}',
@@ -166,7 +166,7 @@ export const generalEn = {
   forSeconds: 'For at least (s)',
   dryRun: 'Dry run',
   noHistory:
-    'No history is stored yet. EFAK stores the first values about 10 seconds after its start.',
+    'No history is stored yet. EFAK stores the first values about 10 seconds after it starts.',
   wouldFire:
     'Alerts that this rule would have caused since {from}: {count}. Nothing was sent or stored.',
   wouldNotFire: 'Since {from}, this rule would not have fired. Nothing was sent or stored.',
@@ -183,13 +183,13 @@ export const generalEn = {
   'value-unknown':
     'the value was not known, or not stored: only the 50 groups with the highest lag and the 20 busiest topics are',
   howDryRun:
-    'The dry run uses stored means: of 10 seconds for the last hour, of 1 minute for the last day, and of 5 minutes before that. A short peak may be missing in them.',
+    'The dry run uses stored averages: over 10 seconds for the last hour, over 1 minute for the last day, and over 5 minutes before that. It may miss a short spike.',
   silence: 'Silence',
   unsilence: 'End silence',
   test: 'Test',
   template: 'Template',
   howTemplate:
-    'EFAK sends this JSON to the address. Inside its texts, these names stand for values: {names}. If the field is empty, EFAK uses the template of the channel.',
+    'EFAK sends this JSON to the address. Its strings can contain these placeholders: {names}. If the field is empty, EFAK uses the template of the channel.',
   save: 'Save',
   cancel: 'Cancel',
   delete: 'Delete',
@@ -218,13 +218,13 @@ export const generalEn = {
   offline: 'Partitions without a leader above',
   transactions: 'Transactions',
   howTransactions:
-    'Consumers with read_committed wait at the first record of an open transaction. A transaction that stays open for long holds them all back.',
+    'Consumers with read_committed wait at the first record of an open transaction. A transaction that stays open for a long time blocks them all.',
   noTransactions: 'No producer has used a transactional id yet.',
   moreTransactions: 'Only some of {total} transactional ids are shown, the open ones first.',
   transactionalId: 'Transactional id',
   producerId: 'Producer id',
   producers: 'Producers',
-  noProducers: 'No idempotent or transactional producer has written lately.',
+  noProducers: 'No idempotent or transactional producer has written recently.',
   lastRecord: 'Last record',
   openFrom: 'Transaction open from offset',
   since: 'Started',
@@ -258,7 +258,7 @@ export const generalEn = {
   notMeasured: 'not measured',
   metric: 'Metric',
   allBrokers: '{unit}, sum of all brokers',
-  requestTimes: 'Times of requests',
+  requestTimes: 'Request times',
   request: 'Request',
   'records-per-second': 'records/s',
   'bytes-per-second': 'bytes/s',

@@ -56,7 +56,7 @@ export const troubleEn = {
   writtenRate: 'Written/s',
   readRate: 'Read/s',
   'status-stuck': 'Stuck on a record',
-  'status-open-transaction': 'Waits for a transaction',
+  'status-open-transaction': 'Waiting for a transaction',
   'status-rebalancing': 'Rebalancing',
   'status-hot-partition': 'Hot partition',
   'status-slow': 'Slower than producers',
@@ -84,9 +84,9 @@ export const troubleEn = {
   'why-unassigned': 'No member reads {partition}',
   'why-unknown': 'A lag is unknown: no commit, no leader or no response',
   'why-catching-up': 'Up to date in about {time}',
-  'why-catching-up-partly': 'Some partitions catch up, and others keep their lag',
+  'why-catching-up-partly': 'Some partitions are catching up, and others are not',
   'why-steady': 'Reads as fast as the producers write, so it does not catch up',
-  'why-measuring': 'EFAK waits for more commits',
+  'why-measuring': 'EFAK is waiting for more commits',
   'why-up-to-date': 'Reads {read} records/s',
   'why-idle': 'No members, and nothing to read',
   'advice-stuck':
@@ -105,7 +105,7 @@ export const troubleEn = {
   'advice-beyond-end':
     'The log has lost records, or a wrong offset was committed. Set the offsets, or the group may skip new records.',
   'advice-unassigned': 'The group has an offset there, but no member has subscribed to the topic.',
-  allOrSome: 'all, or such as 0, 2',
+  allOrSome: 'all, or a list such as 0, 2',
   localTime: 'Local time or timestamp',
   stopConsumers: 'The group has members ({members}). Stop its consumers before you execute this.',
   'before-start':

@@ -9,12 +9,12 @@ const en = {
   saveSeparately: 'Save as a separate lab',
   takeBack: 'Take it back from the other tab',
   takeBackSure:
-    'Continue with the other tab’s machines? Changes that only these machines have are lost.',
+    'Continue with the other tab’s machines? Changes made only in this tab will be lost.',
   switchEndsPrograms:
     'Switching the language reloads the page and stops the programs in your terminals. Your files and topics are kept. Switch now?',
   manage: 'Show stored work',
   muchStored:
-    'Your saved labs take {size} GiB in this browser. You can delete the ones that you no longer need.',
+    'Your saved labs use {size} GiB in this browser. You can delete the ones that you no longer need.',
   draftLost:
     'This browser has no space for your unsaved changes to {name}. Save the file before you leave.',
 };
