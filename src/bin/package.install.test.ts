@@ -161,7 +161,7 @@ test('a new course with the guide’s lesson passes its check, and works below a
   const lab = 'lessons/01-basics/02-keys/lab.yaml';
   course.write({ ...examples, [lab]: examples[lab].replace('kafka-topics.sh', 'kafka-topic.sh') });
   expect(await course.run('npm run build', 1)).toMatch(
-    /02-keys.lab\.yaml:7: start\.2: ended with code 127/,
+    /02-keys.lab\.yaml:7: start\.2: exited with code 127/,
   );
   const text = 'lessons/01-basics/02-keys/en.mdx';
   course.write({

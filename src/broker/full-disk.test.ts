@@ -34,7 +34,7 @@ test('a controller whose disk is full says so and ends; the others go on, and it
 
   expect(await cluster.run(ended)).toBe('failed');
   expect(cluster.logLines.join('\n')).toMatch(
-    new RegExp(`worker${full} FATAL .*The metadata quorum cannot go on: .*is full`),
+    new RegExp(`worker${full} FATAL .*The metadata quorum cannot continue: .*is full`),
   );
   await cluster.until(() => others.includes(cluster.activeController ?? 0), 5_000);
   await createTopic(cluster, others[0] ?? 0, 'meanwhile');
@@ -57,7 +57,10 @@ test('a controller whose disk is full while it waits for its own leave to stop e
   const stopping = node.stop();
   cluster.machine(full).files.capacityBytes = 0;
 
-  await cluster.until(() => cluster.logLines.some((line) => line.includes('cannot go on')), 1_500);
+  await cluster.until(
+    () => cluster.logLines.some((line) => line.includes('cannot continue')),
+    1_500,
+  );
   expect(await cluster.run(node.ended, goodbyeMsMax)).toBe('failed');
   await cluster.run(stopping, 100);
   expect(node.connectionCount).toBe(0);

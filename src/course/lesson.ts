@@ -151,12 +151,14 @@ export const labFileSchema = z.strictObject({
     .regex(/^([\w-]+\/)?[a-z][a-z0-9-]*$/)
     .optional()
     .describe(
-      'A folder `_presets/<name>/<machine>/…` of the part, laid over the machines before the lesson’s own `_files`. `<part>/<name>` is one of another part.',
+      'A directory `_presets/<name>/<machine>/…` of the part, laid over the machines before the lesson’s own `_files`. `<part>/<name>` names a preset of another part.',
     ),
   projects: z
     .array(id)
     .default([])
-    .describe('Folders of `sandboxes/` that every machine has in the learner’s home.'),
+    .describe(
+      'Directories of `sandboxes/` that are copied to the learner’s home on every machine.',
+    ),
   packages: z
     .array(
       z
@@ -193,7 +195,7 @@ export const labFileSchema = z.strictObject({
   predictions: z
     .record(id, z.strictObject({ measure: measureSchema }))
     .default({})
-    .describe('Questions before a run, with where the answer is measured.'),
+    .describe('Questions before a run, each with the source of its measured result.'),
   steps: z.record(id, stepSchema),
   formerSteps: z
     .record(id, id.nullable())
@@ -219,7 +221,7 @@ export const lessonWordsSchema = z.strictObject({
       mistakes: z
         .record(id, z.string())
         .default({})
-        .describe('By the check’s id: what went wrong, and how to go on.'),
+        .describe('By the check’s id: what went wrong, and how to continue.'),
       advice: z
         .record(id, z.string())
         .default({})

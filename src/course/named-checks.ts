@@ -23,7 +23,7 @@ const topicName = z
   .string()
   .regex(/^(\$ME-)?[\w.-]+$/, 'a topic name has letters, digits, ., _ and -');
 /** A file in the learner's home folder with the saved output of a tool. */
-const noteName = z.string().regex(/^[\w.-]+$/, 'a file name without a folder');
+const noteName = z.string().regex(/^[\w.-]+$/, 'a file name without a directory');
 const count = z.int().nonnegative();
 
 /** The parameters of the most common checks. Each key is a check's name in `lab.yaml`. */

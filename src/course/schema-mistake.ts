@@ -33,12 +33,12 @@ export function mistakeIn(error: z.ZodError, schema: z.ZodType): Mistake {
   return {
     path,
     message: known.includes(key)
-      ? 'does not go with the keys beside it'
+      ? 'cannot be combined with the other keys here'
       : unknownName('key', key, known),
   };
 }
 
-const colonAdvice = 'expected a text. Put a text with a colon in quotes.';
+const colonAdvice = 'expected a string. Quote a string that contains a colon.';
 
 function messageOf(issue: Issue): string {
   const { input } = issue;

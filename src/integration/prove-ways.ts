@@ -75,7 +75,7 @@ export class WayProver {
       const ended = await callLab<ExecResult>(this.#page, 'exec', run, { machine, timeoutMs });
       if (ended.exitCode === 0) continue;
       const output = `${ended.stdout}${ended.stderr}`.trim().slice(-300).replaceAll('\n', ' ');
-      throw new Error(`${run} ended with code ${ended.exitCode}: ${output}`);
+      throw new Error(`${run} exited with code ${ended.exitCode}: ${output}`);
     }
     return await callLab(this.#page, 'check', this.#stepId);
   }

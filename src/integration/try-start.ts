@@ -57,14 +57,14 @@ async function tryStart(lab: LabFile, files: LessonData['files'], file: YamlFile
       const { run, machine = lab.machines[0] ?? '', timeoutMs } = command;
       const { exitCode, output } = await machines.exec(machine, run, timeoutMs);
       if (exitCode !== 0)
-        throw file.error(['start', index], `ended with code ${exitCode}\n${output}`);
+        throw file.error(['start', index], `exited with code ${exitCode}\n${output}`);
       // With -daemon, the command succeeds even if the broker refuses to start.
       if (!/kafka-server-start\.sh -daemon[^|&;]*$/.test(run)) continue;
       const log =
         'sleep 3; jps | grep -q Kafka || { tail -n 4 $KAFKA_HOME/logs/kafkaServer.out; false; }';
       const broker = await machines.exec(machine, log);
       if (broker.exitCode !== 0)
-        throw file.error(['start', index], `the broker ended at once\n${broker.output}`);
+        throw file.error(['start', index], `the broker exited immediately\n${broker.output}`);
     }
   } finally {
     machines.dispose();

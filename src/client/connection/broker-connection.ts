@@ -340,7 +340,7 @@ export class BrokerConnection implements Disposable {
     const correlationId = correlationIdOf(frame);
     const [first] = this.#pending.values();
     if (first?.correlationId !== correlationId) {
-      const reason = `answer ${correlationId} came where ${first?.correlationId ?? 'none'} was due`;
+      const reason = `received a response with correlation id ${correlationId}, expected ${first?.correlationId ?? 'none'}`;
       throw new DecodeError(reason, { start: 0, end: 4 });
     }
     this.#pending.delete(correlationId);

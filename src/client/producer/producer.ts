@@ -280,7 +280,7 @@ export class Producer {
 
   #wait(record: ProducerRecord, callback: SendCallback | undefined, context: number): void {
     if (maxWaitingRecords <= this.#waiting.count) {
-      const reason = `${maxWaitingRecords} records wait already; await ready() when send answers false`;
+      const reason = `${maxWaitingRecords} records are already waiting; await ready() when send returns false`;
       this.#fail(record, callback, context, new IllegalStateError(reason));
       return;
     }

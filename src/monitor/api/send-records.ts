@@ -50,7 +50,10 @@ function headersIn(text: string): readonly Header[] {
     const pairs: readonly unknown[] = Array.isArray(given) ? given : Object.entries(given);
     if (pairs.length <= headersMax && pairs.every(isHeader)) return pairs;
   }
-  throw new ApiError(422, `expected at most ${headersMax} headers, each with a name and a text`);
+  throw new ApiError(
+    422,
+    `expected at most ${headersMax} headers, each with a name and a string value`,
+  );
 }
 
 function isHeader(pair: unknown): pair is Header {

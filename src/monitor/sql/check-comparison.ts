@@ -25,7 +25,7 @@ function checkValue(column: ColumnName, value: Value, isEquality: boolean): void
   const shape = typeof value === 'string' ? value.replace(/\d/g, '0') : 'number';
   if (column === 'date' && !(isEquality ? shape === dateShape : dateShape.startsWith(shape))) {
     throw new SqlError(
-      "date is a text such as '2024-05-17 09:30:00'; for a day, write LIKE '2024-05-17%'",
+      "date is a string such as '2024-05-17 09:30:00'; for a day, write LIKE '2024-05-17%'",
     );
   }
 }

@@ -199,5 +199,5 @@ function callOf(
 function checkPattern(pattern: Expression | undefined): void {
   const isText = pattern?.kind === 'literal' && typeof pattern.value === 'string';
   if (isText && String(pattern.value).length <= patternLengthMax) return;
-  throw new SqlError(`LIKE needs a text in quotes with at most ${patternLengthMax} characters`);
+  throw new SqlError(`LIKE needs a quoted string of at most ${patternLengthMax} characters`);
 }

@@ -91,7 +91,7 @@ test.each([
   ['select tostring(1) from orders', 'TOSTRING is not supported'],
   ['select __proto__ from orders', 'unknown column __proto__'],
   ['select msg from orders where partition in (0)', 'Write `partition` in backticks'],
-  ['select * from orders where msg like msg', 'LIKE needs a text in quotes'],
+  ['select * from orders where msg like msg', 'LIKE needs a quoted string'],
   ['select * from', 'the query is not complete'],
   ['', 'only one SELECT'],
   ["select * from t where msg like 'a!%' escape '!'", 'ESCAPE'],
@@ -102,7 +102,7 @@ test.each([
   ['select * from t where msg = ‘a’', 'full-width'],
   ['select * from t where msg = -1870000000000000002', 'in quotes'],
   ["select * from t where timespan > '2024-05-17'", 'timespan is a number'],
-  ["select * from t where `date` > '2024/5/17'", 'date is a text'],
+  ["select * from t where `date` > '2024/5/17'", 'date is a string'],
   ["select JSON(msg, '$..id') from t", 'a path such as'],
 ])('%s is refused', (sql, message) => {
   expect(() => compileQuery(sql)).toThrow(message);

@@ -241,7 +241,12 @@ export class RaftClient implements Quorum, Disposable {
 
   readonly #fault = (error: unknown): void => {
     const reason = error instanceof Error ? error.message : String(error);
-    this.#options.logger.log('FATAL', source, `The metadata quorum cannot go on: ${reason}`, error);
+    this.#options.logger.log(
+      'FATAL',
+      source,
+      `The metadata quorum cannot continue: ${reason}`,
+      error,
+    );
     this.dispose();
     this.#options.onFault(error);
   };

@@ -170,7 +170,7 @@ function send(
 ): QuorumEffect[] {
   const ready = peers.filter((id) => isReady(state, id, nowMs));
   return ready.map((to) => {
-    assert(to !== state.nodeId, 'nobody sends to itself');
+    assert(to !== state.nodeId, 'a node cannot send to itself');
     state.inFlight.add(to);
     return { kind: 'send', to, request };
   });

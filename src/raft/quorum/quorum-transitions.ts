@@ -144,7 +144,7 @@ export function becomeFollower(
   leader: { readonly leaderId: number; readonly epoch: number },
   nowMs: number,
 ): QuorumEffect[] {
-  assert(leader.leaderId !== state.nodeId, 'nobody follows itself');
+  assert(leader.leaderId !== state.nodeId, 'a node cannot follow itself');
   return enter(state, newFollowerRole(state, leader, nowMs));
 }
 

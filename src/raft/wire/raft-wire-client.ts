@@ -214,12 +214,12 @@ export function updateVoterFromWire({
 
 function requireNoError(errorCode: number): void {
   const name = errorNameOf(errorCode);
-  if (name !== 'NONE') throw new RaftAnswerError(`the request was answered ${name}`, name);
+  if (name !== 'NONE') throw new RaftAnswerError(`the request failed with ${name}`, name);
 }
 
 function only<T>(partitions: readonly T[] | undefined): T {
   const [partition] = partitions ?? [];
-  if (partition === undefined) throw new RaftAnswerError('the answer names no partition');
+  if (partition === undefined) throw new RaftAnswerError('the response contains no partition');
   return partition;
 }
 

@@ -24,7 +24,7 @@ export function serveKernel<Boot extends KernelBoot>(page: Port, place: KernelPl
     if (request.keepAs === undefined) return undefined;
     const store = await place.openStore(request);
     if (store === undefined)
-      onState({ kind: 'failed', reason: 'This browser window keeps no data.' });
+      onState({ kind: 'failed', reason: 'This browser window cannot store data.' });
     return (
       store &&
       new LabKeeper(kernel, store, {

@@ -18,7 +18,7 @@ export async function startKernel(container: WebContainer): Promise<ContainerKer
     container.on('error', ({ message }) => reject(new Error(message)));
     process.exit.then((code) => {
       const output = line.otherOutput.replace(readyText, '').trim();
-      reject(new Error(`the kernel ended with code ${code}. ${output}`));
+      reject(new Error(`the kernel exited with code ${code}. ${output}`));
     }, reject);
   });
   const ready = new Promise<void>((resolve, reject) => {

@@ -40,7 +40,7 @@ test('a container whose kernel does not start is torn down, so that the lab can 
     boot({ bootContainer: async () => container, bootTimeoutMs: 50_000 }),
   ).rejects.toMatchObject({
     name: 'SandboxUnavailableError',
-    message: expect.stringContaining('ended with code 1'),
+    message: expect.stringContaining('exited with code 1'),
   });
   expect(container.teardown).toHaveBeenCalledOnce();
 });

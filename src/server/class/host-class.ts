@@ -62,7 +62,7 @@ function sharedCluster(env: Environment, url: string): SharedCluster | undefined
   if (bootstrapServers === undefined) return undefined;
   if (secret !== undefined && secret.length < 16) {
     throw new StartError(
-      'CLASSROOM_SECRET must have at least 16 characters. `openssl rand -hex 16` makes one.',
+      'CLASSROOM_SECRET must have at least 16 characters. `openssl rand -hex 16` creates one.',
     );
   }
   const roomCount = readWholeNumber(env, 'CLASSROOM_ROOMS', { min: 1, max: 30 }) ?? 1;

@@ -12,11 +12,11 @@ import { requirePort } from './require-port.ts';
 const brokersMax = 9;
 
 export const kafka: Command = {
-  summary: 'Runs a Kafka for development.',
+  summary: 'Runs Kafka for development.',
   flags: {
     port: ['N', 'of the first broker, the others follow; default: 9092'],
     brokers: ['N', `1 to ${brokersMax}; default: 1, or as many as the directory has`],
-    dir: ['DIR', 'keeps the records there; without it, they are deleted at the end'],
+    dir: ['DIR', 'stores the records there; without it, they are deleted on exit'],
     host: ['ADDRESS', 'the address to listen on; default: 127.0.0.1'],
     advertise: ['HOST[:PORT]', 'the address that clients use, if it differs from --host'],
     topic: ['NAME[:PARTITIONS]', 'creates a topic unless it exists; repeatable'],

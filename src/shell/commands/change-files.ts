@@ -78,7 +78,7 @@ Change the mode of each FILE to MODE, such as 755 or u+x.
     const [mode = '', ...names] = namesOf(options);
     if (changeMode(mode, 0) === undefined) throw new UsageError(`invalid mode: ‘${mode}’`);
     if (names.length === 0) throw new UsageError(`missing operand after '${mode}'`);
-    if (attributes === undefined) throw new ToolError('this machine keeps no modes');
+    if (attributes === undefined) throw new ToolError('this machine does not store file modes');
     const change = async (name: string) => {
       const stat = await statOf(ctx, name);
       const changed = changeMode(mode, stat.mode & 0o7777) ?? stat.mode;

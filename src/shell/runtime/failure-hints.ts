@@ -56,7 +56,7 @@ const hints: readonly FailureHint[] = [
   {
     line: /^(kafka-server-start\.sh |kafka-storage\.sh format |systemctl (start|restart|status) kafka)/,
     while: kafkaRuns,
-    en: 'A Kafka already runs on this machine (see jps). Use it, or stop it with kafka-server-stop.sh. Another node needs its own ports and log.dirs.',
+    en: 'Kafka is already running on this machine (see jps). Use it, or stop it with kafka-server-stop.sh. Another node needs its own ports and log.dirs.',
     zh: '这台机器上已经有 Kafka 在运行（见 jps）。可以直接用它，或用 kafka-server-stop.sh 停掉。再启动一个节点需要单独的端口和 log.dirs。',
   },
   {

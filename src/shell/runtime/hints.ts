@@ -1,7 +1,7 @@
 import type { HintLanguage } from './language-of.ts';
 
 export const installed = {
-  en: 'Kafka is already installed: cd $KAFKA_HOME. To have it in another place: cp -r $KAFKA_HOME/. DIRECTORY',
+  en: 'Kafka is already installed: cd $KAFKA_HOME. To copy it elsewhere: cp -r $KAFKA_HOME/. DIRECTORY',
   zh: 'Kafka 已经装好：cd $KAFKA_HOME。想放到别的位置：cp -r $KAFKA_HOME/. 目录',
 };
 
@@ -29,7 +29,7 @@ const hints: readonly (Readonly<Record<HintLanguage, string>> & { readonly tools
   },
   {
     tools: /^docker(-compose)?$/,
-    en: 'The machines of the lab are there already: ssh worker1.',
+    en: 'The lab’s machines already exist: ssh worker1.',
     zh: '实验用的机器已经就绪，不需要容器：ssh worker1。',
   },
   {

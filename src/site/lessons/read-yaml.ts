@@ -27,7 +27,7 @@ export class YamlFile {
     if (wide !== null)
       throw this.#errorAt(wide.index, 'a full-width colon or space; type it in English mode');
     const advice =
-      error.code === 'BLOCK_AS_IMPLICIT_KEY' ? '. Put a text with a colon in quotes.' : '';
+      error.code === 'BLOCK_AS_IMPLICIT_KEY' ? '. Quote a string that contains a colon.' : '';
     throw this.#errorAt(error.pos[0], error.message + advice);
   }
 

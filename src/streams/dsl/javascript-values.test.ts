@@ -201,7 +201,7 @@ describe('Serdes.JSON', () => {
   test.each([new Set([1]), new Map(), Promise.resolve(), Uint8Array.of(1)])(
     'refuses %s',
     (lost) => {
-      expect(() => write([{ lost }])).toThrow(/cannot keep .* in the field "lost"/);
+      expect(() => write([{ lost }])).toThrow(/cannot serialize .* in the field "lost"/);
     },
   );
 });

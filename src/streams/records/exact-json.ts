@@ -96,7 +96,7 @@ function checkValue(name: string, value: unknown): void {
   const advice =
     value instanceof Promise ? 'Await it' : 'Convert it to an array, a plain object or text';
   throw new SerializationException(
-    `Serdes.JSON() cannot keep ${describeValue(value)}${place}. ${advice}`,
+    `Serdes.JSON() cannot serialize ${describeValue(value)}${place}. ${advice}`,
   );
 }
 

@@ -91,5 +91,7 @@ function clientReason(prefix: string, name: string, value: unknown): string | un
   if (kind && !settingNames[kind].includes(name))
     return `it is not a setting of the ${kind} client`;
   if (kind && name === 'client.id') return controlled;
-  return clientNames.includes(name) && !isPlain(value) ? 'expected a text or a number' : undefined;
+  return clientNames.includes(name) && !isPlain(value)
+    ? 'expected a string or a number'
+    : undefined;
 }

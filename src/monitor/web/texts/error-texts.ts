@@ -10,7 +10,7 @@ const errorsZh: Readonly<Record<string, string>> = {
   'there is no broker {}': 'broker {1} 不存在',
   '{} has no offsets for {}': '{1} 在 {2} 上没有已提交的 offset',
   'set {} to see schemas': '设置 {1} 后才能查看 schema',
-  'expected at most {} headers, each with a name and a text':
+  'expected at most {} headers, each with a name and a string value':
     '最多 {1} 个 header，每个都要有名称和文本',
   'there is no cluster {}': '集群 {1} 不存在',
   'there is no {}; use {}': '没有 {1}，可用的有 {2}',
@@ -114,15 +114,14 @@ const errorsZh: Readonly<Record<string, string>> = {
   'a comparison with NULL is never true; write IS NULL or IS NOT NULL':
     '与 NULL 比较永远不成立，请用 IS NULL 或 IS NOT NULL',
   '{} is a number, but {} is not': '{1} 是数字，而 {2} 不是',
-  'date is a text such as {}; for a day, write {}': 'date 是形如 {1} 的文本；查某一天请用 {2}',
+  'date is a string such as {}; for a day, write {}': 'date 是形如 {1} 的文本；查某一天请用 {2}',
   'write a negative number of this size in quotes': '这么大的负数请加引号',
   'unknown column {}; the columns are {}': '没有 {1} 这一列，可用的列有 {2}',
   '{} takes a name, or a path such as {}': '{1} 需要字段名，或形如 {2} 的路径',
   '{} takes {} parameters, not {}': '{1} 需要 {2} 个参数，而不是 {3} 个',
   '{} is not possible': '不能使用 {1}',
   '{} cannot contain another aggregate function': '{1} 中不能再有聚合函数',
-  'LIKE needs a text in quotes with at most {} characters':
-    'LIKE 需要带引号的文本，最多 {1} 个字符',
+  'LIKE needs a quoted string of at most {} characters': 'LIKE 需要带引号的文本，最多 {1} 个字符',
   'the query is nested too deeply': '查询嵌套太深',
   'the query is not complete': '查询不完整',
   '{} is a full-width character; type it in ASCII': '{1} 是全角字符，请改用半角',

@@ -35,15 +35,15 @@ const refusals: Readonly<Record<LaunchError['reason'], readonly [status: number,
   ],
   'not-valid': [
     401,
-    'This start has expired, was used already, or is not valid. Open the assignment in your platform again, in a new window.\n这次启动已过期、已用过或无效。请回到教学平台，在新窗口里重新打开作业。',
+    'This launch has expired, was already used, or is not valid. Open the assignment in your platform again, in a new window.\n这次启动已过期、已用过或无效。请回到教学平台，在新窗口里重新打开作业。',
   ],
   'not-a-learner': [
     403,
-    'The connection works. Only learners start here; instructors open their own link.\n连接正常。这个入口只供学员使用，老师请打开自己的管理链接。',
+    'The connection works. Only learners can launch from here. Instructors use their own link.\n连接正常。这个入口只供学员使用，老师请打开自己的管理链接。',
   ],
   'no-assignment': [
     404,
-    'This link names no assignment. Tell your instructor.\n这个链接没有对应的作业，请联系老师。',
+    'This link does not point to an assignment. Tell your instructor.\n这个链接没有对应的作业，请联系老师。',
   ],
   closed: [
     403,

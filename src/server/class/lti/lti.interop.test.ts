@@ -85,7 +85,11 @@ test.runIf(hasLtiPlatform)(
       [{ claims: { iss: 'https://other.test' } }, 401, '"iss"'],
       [{ deployment: 'd2' }, 403, 'not registered'],
       [{ role: 'Instructor' }, 403, 'Only learners'],
-      [{ target: `${served.origin}/lti/launch?assignment=a1` }, 404, 'no assignment'],
+      [
+        { target: `${served.origin}/lti/launch?assignment=a1` },
+        404,
+        'does not point to an assignment',
+      ],
     ] as const;
     for (const [differences, status, text] of refused) {
       const response = await (await begin(differences))();
