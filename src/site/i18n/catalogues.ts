@@ -24,6 +24,7 @@ import { siteTexts } from './site-texts.ts';
 import { stepTexts } from './step-texts.ts';
 import { teachTexts } from './teach-texts.ts';
 import { timelineTexts } from './timeline-texts.ts';
+import { transcriptTexts } from './transcript-texts.ts';
 import { workbenchTexts } from './workbench-texts.ts';
 
 /** The catalogues whose texts a course can replace. Only the build imports this list. */
@@ -51,6 +52,7 @@ export const catalogues: readonly Catalogue<unknown>[] = [
   teachTexts,
   timelineTexts,
   toolPurposes,
+  transcriptTexts,
   transferTexts,
   windowLabPage,
   workbenchTexts,

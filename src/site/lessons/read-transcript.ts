@@ -3,7 +3,6 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Language } from '../../course/course-config.ts';
 import { AuthorError } from './author-error.ts';
-import { translateEvent } from './transcript-events.ts';
 
 const nameForm = /^[a-z0-9-]+$/;
 
@@ -30,8 +29,7 @@ export async function readTranscript(
     );
   }
   let next = 0;
-  const events = text.split('\n').map((line) => translateEvent(line, lang));
-  return events.join('\n').replaceAll(commentForm, () => comments[next++] ?? '');
+  return text.replaceAll(commentForm, () => comments[next++] ?? '');
 }
 
 async function readComments(folder: string, name: string): Promise<readonly string[]> {

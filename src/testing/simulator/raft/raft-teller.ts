@@ -25,7 +25,7 @@ export class RaftTeller {
         break;
       case 'truncate':
         this.#story.tell(
-          `${name} removes its records from offset ${effect.offset} on: its leader's log is another one there`,
+          `${name} truncates its log to offset ${effect.offset}, where it diverges from the leader's`,
         );
         break;
       case 'install-snapshot':
@@ -87,7 +87,7 @@ export class RaftTeller {
     this.#story.tell(
       isLeader
         ? `${life.name} commits ${upTo}: a majority has it`
-        : `${life.name} hears that all ${upTo} is committed`,
+        : `${life.name} learns that all records ${upTo} are committed`,
     );
   }
 }
@@ -102,8 +102,8 @@ function sentenceOf(role: QuorumRole): string {
       return `asks the others whether they would vote for it, in epoch ${role.epoch}`;
     case 'candidate':
       return role.backoffDeadlineMs === undefined
-        ? `becomes candidate of epoch ${role.epoch}, votes for itself and asks the others`
-        : `has not been elected in epoch ${role.epoch} and waits a random time`;
+        ? `becomes candidate of epoch ${role.epoch}, votes for itself and requests votes`
+        : `was not elected in epoch ${role.epoch} and backs off for a random time`;
     case 'leader':
       return `becomes leader of epoch ${role.epoch} with the votes of a majority`;
     case 'follower':
