@@ -11,8 +11,13 @@ export interface ManualPage {
 
 const forContributors = ['ARCHITECTURE.md', 'DEPENDENCIES.md', 'decisions.md'];
 /** Learners' pages first, then those of instructors, authors and Kafka users, as in the README. */
-const order =
-  'WORKBENCH JAVA PERF-TESTS SITE DRILLS BROWSERS CLASSROOM ASSIGNMENTS HOSTING WINDOWS WRITING EMBEDDING PACKAGE STREAMS EFAK DIFFERENCES INTEROP PERFORMANCE TROUBLESHOOTING UPGRADING';
+const order = [
+  'WORKBENCH JAVA PERF-TESTS SITE DRILLS BROWSERS',
+  'CLASSROOM ASSIGNMENTS HOSTING WINDOWS',
+  'WRITING EMBEDDING',
+  'PACKAGE STREAMS SCHEMAS SHARE-GROUPS MIGRATION CONNECTING EFAK DIFFERENCES INTEROP PERFORMANCE',
+  'TROUBLESHOOTING UPGRADING',
+].flatMap((line) => line.split(' '));
 const rankOf = (name: string) => order.indexOf(name.replace(/\..*/, ''));
 const slugOf = (name: string) => name.replace(/\.md$/, '').replace('.', '-').toLowerCase();
 
