@@ -48,7 +48,7 @@ describe('the shell in a worker', () => {
   test('keeps the output of a program that outlives its script', async () => {
     const later = "setTimeout(() => console.log('late'), 100)";
     await sh(`node -e "${later}" > /tmp/late &`);
-    await expect.poll(() => sh('cat /tmp/late'), { timeout: 20_000 }).toBe('late\n0');
+    await expect.poll(() => sh('cat /tmp/late')).toBe('late\n0');
     expect(
       await sh('{ hello a 2>&1; echo b; } > /tmp/both; echo c >> /tmp/both; cat /tmp/both'),
     ).toBe('hello a on worker1\nto stderr\nb\nc\n0');

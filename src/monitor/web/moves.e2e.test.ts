@@ -60,7 +60,7 @@ test('an operator plans a move, cancels it, and then lets it finish', async () =
   };
   const untilOn = async (broker: number) => {
     await page.getByText('No partition is moving').waitFor();
-    await expect.poll(replicas, { timeout: 30_000 }).toEqual([broker]);
+    await expect.poll(replicas).toEqual([broker]);
   };
   await start();
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);

@@ -148,7 +148,7 @@ async function problemsOf(): Promise<readonly string[]> {
   await page.setViewportSize({ width: 390, height: 800 });
   // Charts follow the new width a moment later.
   await page
-    .waitForFunction('document.documentElement.scrollWidth <= innerWidth', null, { timeout: 5_000 })
+    .waitForFunction('document.documentElement.scrollWidth <= innerWidth')
     .catch(() => problems.push('wider than a phone'));
   await page.setViewportSize({ width: 1280, height: 800 });
   if (await page.evaluate('"hacked" in globalThis')) problems.push('the attack has run');

@@ -43,7 +43,7 @@ test.runIf(canRun)(
     onTestFinished(() => void caddy.kill('SIGKILL'));
     let log = '';
     caddy.stderr.on('data', (chunk) => (log += chunk));
-    await expect.poll(() => log, { timeout: 30_000 }).toContain('serving initial configuration');
+    await expect.poll(() => log).toContain('serving initial configuration');
 
     const enter = async (code: string, localAddress: string) => {
       const socket = new WebSocket(`${origin}/classroom`, { origin, ca, localAddress, family: 4 });

@@ -68,5 +68,5 @@ test(`${launcher.name} as the class's cluster keeps its other topics safe, and i
   expect(await readAs(learner, topic, 'class-readers')).toEqual(['green']);
   await learner.browser.until(() => learner.browser.isIn);
   learner.browser.send({ type: 'leave' });
-  await expect.poll(() => topicsOf(root), { timeout: 30_000 }).toEqual(['root-salaries']);
+  await expect.poll(() => topicsOf(root)).toEqual(['root-salaries']);
 }, 240_000);

@@ -129,7 +129,7 @@ test.for(['light', 'dark'] as const)('axe finds nothing on a phone in %s', async
   expect(await problemsOf(page), 'the text').toEqual([]);
   const command = page.locator('lab-command').first();
   await command.getByRole('button', { name: 'Run in worker1' }).click();
-  await command.getByText('Done', { exact: true }).waitFor({ timeout: 30_000 });
+  await command.getByText('Done', { exact: true }).waitFor();
   expect(await problemsOf(page), 'output in the text').toEqual([]);
   await command.getByRole('button', { name: 'Open lab' }).click();
   expect(await problemsOf(page), 'the open sheet').toEqual([]);

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../../host/nodejs/free-port.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { projectRoot } from '../../testing/project-root.ts';
@@ -20,6 +20,7 @@ test('a lab runs on the development server, also a program with kafkajs', async 
       server.once('exit', (status) => reject(new Error(`astro dev ended with ${status}`)));
     });
     const browser = await launchChromium();
+    onTestFinished(() => browser.close());
     const page = await browser.newPage();
     await page.goto(`http://localhost:${port}/en/00-start/01-first-message/`, { timeout: 150_000 });
     // Vite reloads the page after it has prepared packages. This interrupts the first calls.
@@ -36,7 +37,6 @@ test('a lab runs on the development server, also a program with kafkajs', async 
     expect(await page.evaluate('lab.exec("node /tmp/a.js")')).toMatchObject({
       stdout: 'localhost\n',
     });
-    await browser.close();
     expect(errors).not.toContain('dependency scan');
   } finally {
     server.kill();

@@ -23,9 +23,7 @@ test('a reader without scripts sees the still picture, marked as an illustration
   await context.close();
 });
 
-test('each live drawing shows the cluster, and waits for a perf test', {
-  timeout: 300_000,
-}, async () => {
+test('each live drawing shows the cluster, and waits for a perf test', async () => {
   const viewport = { width: 1366, height: 650 };
   const { page, context, errors } = await site.open(`${site.insecureOrigin}${lesson}#late`, {
     viewport,
@@ -66,9 +64,7 @@ test('each live drawing shows the cluster, and waits for a perf test', {
   await context.close();
 });
 
-test('the topic’s pane has the leaders, records, ends and lag that the tools print', {
-  timeout: 300_000,
-}, async () => {
+test('the topic’s pane has the leaders, records, ends and lag that the tools print', async () => {
   const { page, context } = await site.open('/en/00-start/05-replicas/');
   const tool = async (name: string, options: string, input = 'true'): Promise<string> => {
     const line = JSON.stringify(`${input} | kafka-${name}.sh ${server} ${options}`);

@@ -22,7 +22,7 @@ async function openWith(release, path) {
   });
   const ticks = () => passed.evaluateAll((steps) => steps.map(({ dataset }) => dataset.step));
   const exec = async (line) => (await page.evaluate((it) => lab.exec(it), line)).stdout;
-  return { page, exec, expectTicks: (ids) => expect.poll(ticks, { timeout: 30_000 }).toEqual(ids) };
+  return { page, exec, expectTicks: (ids) => expect.poll(ticks).toEqual(ids) };
 }
 
 test('a profile of f26e2fe shows its ticks and files, and its removed steps are still known', async () => {

@@ -20,7 +20,7 @@ test('the editor saves, asks before it drops text, and knows vi', async () => {
     page.evaluate("lab.exec('cat /home/learner/a.txt').then((result) => result.stdout)");
   await text.press('a');
   await save.click();
-  await expect.poll(saved, { timeout: 20_000 }).toBe('a');
+  await expect.poll(saved).toBe('a');
   expect(await save.isDisabled()).toBe(true);
 
   await page.getByRole('button', { name: 'More actions for a.txt' }).click();
@@ -30,7 +30,7 @@ test('the editor saves, asks before it drops text, and knows vi', async () => {
   await page.keyboard.type('bc');
   await page.keyboard.press('Escape');
   await page.keyboard.type(':w\n');
-  await expect.poll(saved, { timeout: 20_000 }).toBe('abc');
+  await expect.poll(saved).toBe('abc');
 
   await text.press('x');
   let question = '';
@@ -60,7 +60,7 @@ test('unsaved text is named when a typed command runs, and outlasts the page', a
 
   await page.evaluate('lab.type("worker1", "cat a.txt\\n")');
   await note.getByRole('button', { name: 'Save' }).click();
-  await expect.poll(saved, { timeout: 20_000 }).toBe('草稿');
+  await expect.poll(saved).toBe('草稿');
   await expect
     .poll(() => page.evaluate('Object.keys(localStorage).join()'))
     .not.toContain('draft:');
@@ -81,7 +81,7 @@ test('the browser forgets a deleted file and the files of a deleted folder, in a
       };
     })`);
   await exec('mkdir ~/old; echo a > ~/old/a.txt; echo b > ~/b.txt; echo c > ~/c.txt');
-  await expect.poll(stored, { timeout: 20_000 }).toHaveLength(3);
+  await expect.poll(stored).toHaveLength(3);
   await page.evaluate(`new Promise((resolve) => {
     indexedDB.open('brokerlab').onsuccess = ({ target: { result: database } }) => {
       const lessonId = '00-start/01-first-message';
@@ -93,7 +93,7 @@ test('the browser forgets a deleted file and the files of a deleted folder, in a
   })`);
   expect(await stored()).toHaveLength(4);
   await exec('rm -r ~/old ~/b.txt');
-  await expect.poll(stored, { timeout: 20_000 }).toEqual(['/home/learner/c.txt']);
+  await expect.poll(stored).toEqual(['/home/learner/c.txt']);
   await context.close();
 });
 
@@ -127,9 +127,7 @@ test('vi returns to the terminal, the tree follows the disk, and no run uses an 
   await page.locator('.cm-content').press('Control+a');
   await page.keyboard.insertText('console.log("repaired")');
   await page.locator('lab-command [data-action="run"]').first().click();
-  await expect
-    .poll(() => page.evaluate('lab.screen("worker1-3")'), { timeout: 20_000 })
-    .toContain('repaired');
+  await expect.poll(() => page.evaluate('lab.screen("worker1-3")')).toContain('repaired');
   await context.close();
 });
 

@@ -58,4 +58,4 @@ test('a new instructor who does what the guide says holds a class', async () => 
   await learner.getByRole('link', { name: 'Your first message' }).first().click();
   const row = instructor.locator('[data-learner]').filter({ hasText: 'Ada' });
   await row.getByText('Working').waitFor();
-}, 180_000);
+});

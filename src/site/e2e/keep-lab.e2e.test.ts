@@ -23,14 +23,11 @@ async function canGoOn(page: Page): Promise<void> {
   await page.evaluate('lab.start()');
   await page.getByText(/Your machines are back|你的机器已恢复/).waitFor();
   const check = "lab.check('write')";
-  await expect
-    .poll(() => page.evaluate(check), { timeout: 20_000 })
-    .toMatchObject({ passed: true });
+  await expect.poll(() => page.evaluate(check)).toMatchObject({ passed: true });
 }
 
 test.for(['localhost', 'plain http'])(
   'on %s the topic survives whatever takes the page away',
-  { timeout: 180_000 },
   async (host) => {
     const origin = host === 'localhost' ? site.origin : site.insecureOrigin;
     const { page, context, errors } = await site.open(`${origin}/en/${lesson}/`);
@@ -78,7 +75,7 @@ test('two tabs with the same lesson have machines of their own, also if one is b
   await other.evaluate('lab.start()');
   expect(await other.evaluate("lab.exec('jps | grep -c Kafka')")).toMatchObject({ stdout: '0\n' });
   await context.close();
-}, 60_000);
+});
 
 test('a learner who returns can take the machines of the other tab', async () => {
   const { page, context } = await site.open(`/en/${lesson}/`);
@@ -101,9 +98,9 @@ test('a learner who returns can take the machines of the other tab', async () =>
   const newest = await tabOf();
   await back.getByRole('button', { name: 'Use the machines from' }).click();
   const expected = newest === 'first\n' ? 'second\n' : 'first\n';
-  await expect.poll(() => tabOf().catch(() => ''), { timeout: 30_000 }).toBe(expected);
+  await expect.poll(() => tabOf().catch(() => '')).toBe(expected);
   await context.close();
-}, 90_000);
+});
 
 test('a terminal keeps its folder and its background job, and names the program that ended', async () => {
   const { page, context } = await site.open(`/en/${lesson}/`);
@@ -111,11 +108,9 @@ test('a terminal keeps its folder and its background job, and names the program 
   await page.evaluate(`lab.files.write('worker1', '/tmp/wait.js', '${program}')`);
   const type = (line: string) => page.evaluate(`lab.type('worker1', '${line}\\n')`);
   const shows = (text: string) =>
-    expect.poll(() => page.evaluate("lab.screen('worker1')"), { timeout: 20_000 }).toContain(text);
+    expect.poll(() => page.evaluate("lab.screen('worker1')")).toContain(text);
   const prints = (command: string, stdout: string) =>
-    expect
-      .poll(() => page.evaluate(`lab.exec('${command}')`), { timeout: 20_000 })
-      .toMatchObject({ stdout });
+    expect.poll(() => page.evaluate(`lab.exec('${command}')`)).toMatchObject({ stdout });
   await type('cd /tmp; node wait.js behind > job.log &');
   await prints('cat /tmp/job.log', 'started behind\n');
   await type('node wait.js front');
@@ -129,7 +124,7 @@ test('a terminal keeps its folder and its background job, and names the program 
   await type('echo $PWD has $(pgrep -f wait.js | wc -l)');
   await shows('/tmp has 1');
   await context.close();
-}, 90_000);
+});
 
 test('a lab that was left during its setup is prepared again', async () => {
   const { page, context } = await site.open('about:blank', { serviceWorkers: 'block' });

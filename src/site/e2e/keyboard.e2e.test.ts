@@ -52,7 +52,7 @@ async function go(page: Page, target: Locator, key = 'Tab'): Promise<void> {
   expect.fail(`${key} does not reach ${target}`);
 }
 
-test('the lab is used by keyboard alone', { timeout: 120_000 }, async () => {
+test('the lab is used by keyboard alone', async () => {
   const viewport = { width: 1440, height: 900 };
   const { page, context } = await site.open('/en/00-start/01-first-message/', { viewport });
   const press = async (target: Locator, key?: string) => {

@@ -137,6 +137,6 @@ describe('a reload', () => {
 
 async function untilScreen(page: OpenPage['page'], pattern: RegExp): Promise<void> {
   await expect
-    .poll(() => page.evaluate('lab.screen("worker1")'), { timeout: 30_000, interval: 100 })
+    .poll(() => page.evaluate('lab.screen("worker1")'), { interval: 100 })
     .toMatch(pattern);
 }

@@ -33,7 +33,7 @@ test('the cluster pane costs nothing before it is opened and after it is closed'
   await page.getByRole('tab', { name: 'Cluster' }).press('Delete');
   expect(await page.locator('.cluster').count()).toBe(0);
   expect(await page.evaluate('document.activeElement.role')).toBe('tab');
-}, 240_000);
+});
 
 test('the cluster pane follows one node through a restart', async () => {
   const opened = await open(lesson);
@@ -62,7 +62,7 @@ test('the cluster pane follows one node through a restart', async () => {
   expect(focused).toBe('Kill Kafka on worker1 (SIGKILL)');
   await pane(opened).getByText('lab kill worker1').waitFor();
   await pane(opened).getByRole('button', { name: 'Start Kafka on worker1' }).click();
-  await pane(opened).locator('[data-measured-ms]').waitFor({ timeout: 30_000 });
+  await pane(opened).locator('[data-measured-ms]').waitFor();
   expect(await measuredMs(opened)).toBeGreaterThan(0);
   await pane(opened)
     .getByText(/Node 1 leads, epoch \d+, after .* without a leader/)
@@ -73,12 +73,12 @@ test('the cluster pane follows one node through a restart', async () => {
   await page.evaluate(
     'lab.exec("for i in 6 7; do kafka-topics.sh --bootstrap-server worker1:9092 --create --topic big-$i --partitions 1000; done", { timeoutMs: 120000 })',
   );
-  await pane(opened).getByText('2060 partitions, all in sync').waitFor({ timeout: 30_000 });
+  await pane(opened).getByText('2060 partitions, all in sync').waitFor();
   await pane(opened).getByLabel('Topic contains').fill('big-7');
   await pane(opened).getByText('1–50 of 1000').waitFor();
   await pane(opened).getByRole('button', { name: 'Next' }).click();
   await pane(opened).getByText('51–100 of 1000').waitFor();
-}, 240_000);
+});
 
 test('the cluster pane measures a failover of three nodes', async () => {
   const opened = await openThreeNodes();
@@ -96,7 +96,7 @@ test('the cluster pane measures a failover of three nodes', async () => {
   );
   await pane(opened)
     .getByText(/[1-9]\d+ records\/s written/)
-    .waitFor({ timeout: 20_000 });
+    .waitFor();
 
   // It shows that the killed active controller has a successor, and that producers go on.
   const former = await leaderMachine(opened);
@@ -104,7 +104,7 @@ test('the cluster pane measures a failover of three nodes', async () => {
   await pane(opened)
     .getByRole('button', { name: `Kill Kafka on ${former}` })
     .click();
-  await pane(opened).locator('[data-measured-ms]').waitFor({ timeout: 30_000 });
+  await pane(opened).locator('[data-measured-ms]').waitFor();
   const shownAtMs = await page.evaluate<number>('Date.now()');
   const tookMs = await measuredMs(opened);
   expect(tookMs).toBeGreaterThan(0);
@@ -114,7 +114,7 @@ test('the cluster pane measures a failover of three nodes', async () => {
   await pane(opened)
     .getByText(/writes continue after a pause of \d/)
     .first()
-    .waitFor({ timeout: 30_000 });
+    .waitFor();
   const pause = await pane(opened).locator('[data-pause-ms]').getAttribute('data-pause-ms');
   expect(Number(pause)).toBeGreaterThan(0);
   expect(await page.evaluate('producing')).toMatchObject({
@@ -122,13 +122,13 @@ test('the cluster pane measures a failover of three nodes', async () => {
     stdout: expect.stringContaining('5000 records sent'),
   });
   // The session of a killed broker expires after 9 s.
-  await underReplicated(opened).first().waitFor({ timeout: 30_000 });
+  await underReplicated(opened).first().waitFor();
   expect(await rows(opened, 'Brokers').filter({ hasText: 'fenced' }).count()).toBe(1);
   await pane(opened)
     .getByRole('button', { name: `Start Kafka on ${former}` })
     .click();
-  await pane(opened).getByText('6 partitions, all in sync').waitFor({ timeout: 30_000 });
-}, 240_000);
+  await pane(opened).getByText('6 partitions, all in sync').waitFor();
+});
 
 test('the cluster pane cuts and slows links, and has a form of one row', async () => {
   const opened = await openThreeNodes();
@@ -183,7 +183,7 @@ test('the cluster pane cuts and slows links, and has a form of one row', async (
     .waitFor();
   expect(await page.evaluate('document.activeElement.ariaLabel')).toBe('Actions for worker2');
   expect(await problemsOf(opened)).toEqual({ nameless: [], repeated: [] });
-}, 240_000);
+});
 
 test('the frame inspector lists, decodes and filters requests', async () => {
   const opened = await openFrames();
@@ -244,7 +244,7 @@ test('the frame inspector lists, decodes and filters requests', async () => {
   await pane(opened).getByLabel('Contains').fill('');
   await frames(opened).first().waitFor();
   expect(await problemsOf(opened)).toEqual({ nameless: [], repeated: [] });
-}, 240_000);
+});
 
 test('the frame inspector takes records apart, pauses, and keeps up with a perf test', async () => {
   const opened = await openFrames();
@@ -294,9 +294,9 @@ test('the frame inspector takes records apart, pauses, and keeps up with a perf 
   );
   await frames(opened).filter({ hasText: 'Produce' }).first().waitFor();
   await expect
-    .poll(() => pane(opened).locator('.frame-state').textContent(), { timeout: 30_000 })
+    .poll(() => pane(opened).locator('.frame-state').textContent())
     .toMatch(/[1-9][\d,]* frames dropped/);
-}, 240_000);
+});
 
 /** Opens a page for one test, which fails if the page logs an error. */
 async function open(path: string, options: BrowserContextOptions = {}): Promise<OpenPage> {

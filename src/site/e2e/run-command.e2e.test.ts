@@ -16,7 +16,7 @@ const screen = (page: Page, id = 'worker1') => page.evaluate<string>(`lab.screen
 const type = (page: Page, text: string, id = 'worker1') =>
   page.evaluate(`lab.type('${id}', ${JSON.stringify(text)})`);
 const untilScreen = (page: Page, pattern: RegExp, id?: string) =>
-  expect.poll(() => screen(page, id), { timeout: 30_000 }).toMatch(pattern);
+  expect.poll(() => screen(page, id)).toMatch(pattern);
 
 const step = (page: Page, id: string) => page.locator(`lesson-step[data-step="${id}"]`);
 
@@ -132,7 +132,7 @@ test('a phone shows short output below its command, has all keys, and goes back 
   const { page, context } = await site.open(lesson, phone);
   const command = page.locator('lab-command').first();
   await command.getByRole('button', { name: 'Run in worker1' }).click();
-  await command.getByText('Done', { exact: true }).waitFor({ timeout: 30_000 });
+  await command.getByText('Done', { exact: true }).waitFor();
   expect(await page.locator('.lab').isVisible()).toBe(false);
   await command.getByRole('button', { name: 'Open lab' }).click();
   await page.locator('.lab').waitFor();

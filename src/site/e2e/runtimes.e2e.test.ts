@@ -50,9 +50,7 @@ test('a container installs a package, stops its program on Ctrl-C, and hands its
   );
   await shows('你好');
   await page.evaluate(() => lab.type('worker1', '\x03'));
-  await expect
-    .poll(async () => (await exec('cat 我的*/last')).stdout, { timeout: 30_000 })
-    .toBe('再见');
+  await expect.poll(async () => (await exec('cat 我的*/last')).stdout).toBe('再见');
   await untilLabIsSaved(page);
   await page.goto(`${site.origin}${lesson}?runtime=in-tab`);
   expect((await exec('cat 我的*/last 我的*/package.json')).stdout).toMatch(

@@ -71,7 +71,7 @@ test('a link shows everything as text, and runs nothing before a click', async (
   const { page, context } = await site.open(site.insecureOrigin + link);
   for (const visit of ['first', 'second']) {
     const run = page.getByRole('button', { name: 'Start and run all' });
-    await expect.poll(() => run.isEnabled(), { timeout: 30_000 }).toBe(true);
+    await expect.poll(() => run.isEnabled()).toBe(true);
     expect(await page.locator('main').textContent()).toMatch(
       /<img src=x> 为什么？.*echo "<b>\$\(\(6 \* 7\)\)<\/b>".*\.bashrc.*echo <i>early<\/i>/,
     );
@@ -104,14 +104,10 @@ test.for(['ordinary', 'class', 'static'] as const)(
     expect(screen).toContain('origin null');
 
     await page.evaluate("lab.openPage('http://worker1:8080/')");
-    await expect
-      .poll(() => page.evaluate("lab.screen('worker1')"), { timeout: 30_000 })
-      .toContain('asked /');
+    await expect.poll(() => page.evaluate("lab.screen('worker1')")).toContain('asked /');
     const preview = await page.waitForSelector('[data-lab-panel] iframe');
     // A navigation that the policy forbids ends on the browser's error page.
-    await expect
-      .poll(async () => (await preview.contentFrame())?.url(), { timeout: 30_000 })
-      .toMatch(/^chrome-error:/);
+    await expect.poll(async () => (await preview.contentFrame())?.url()).toMatch(/^chrome-error:/);
     expect(outside.paths).toEqual([]);
 
     expect(await page.locator('.class-control').count()).toBe(0);

@@ -114,7 +114,7 @@ describe('search', () => {
     const first = page.getByRole('dialog').getByRole('option').first();
     for (const [query, url] of Object.entries(found)) {
       await field.fill(query);
-      await expect.poll(() => first.getAttribute('href'), { timeout: 20_000 }).toContain(url);
+      await expect.poll(() => first.getAttribute('href')).toContain(url);
     }
     // This Enter belongs to the input method.
     await field.dispatchEvent('keydown', { key: 'Enter', isComposing: true });

@@ -27,9 +27,7 @@ test('a reader steps through a recorded run without a lab, and reads it without 
   );
 });
 
-test('a learner replays their own write on plain http, and a closed timeline leaves no worker', {
-  timeout: 300_000,
-}, async () => {
+test('a learner replays their own write on plain http, and a closed timeline leaves no worker', async () => {
   const { page, errors } = await site.open(site.insecureOrigin + lesson, {
     viewport: { width: 1366, height: 650 },
   });

@@ -24,7 +24,9 @@ const sh = (page: Page, line: string) =>
 
 async function filesOn(page: Page): Promise<Record<string, string>> {
   const lines = (await sh(page, 'for f in ~/*.txt; do echo $f $(cat $f); done')).trim().split('\n');
-  return Object.fromEntries(lines.map((line) => line.split(' ')));
+  // A merge with the class can add a copy of a file that was still empty.
+  const files = lines.map((line) => line.split(' ')).map(([path, text = '']) => [path, text]);
+  return Object.fromEntries(files);
 }
 
 /** One learner with two tabs on the same lesson. */

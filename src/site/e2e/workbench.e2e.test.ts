@@ -17,7 +17,6 @@ const inView = (page: Page) =>
   page.locator('.pane:visible').evaluateAll((panes) => panes.map((pane) => pane.dataset.pane));
 const boxOf = async (page: Page, pane: string) =>
   (await page.locator(`[data-pane="${pane}"]`).boundingBox())!;
-const slowly = { timeout: 30_000 };
 
 async function openAtStep(step: string) {
   const opened = await site.open(`${site.insecureOrigin}${lesson}#${step}`, { viewport });
@@ -54,7 +53,7 @@ test('closing the terminal of Show me brings back the terminal that made room fo
 
 test('a layout that the learner has changed stays over steps and reloads, until it is reset', async () => {
   const { page, context } = await openAtStep('read');
-  await expect.poll(() => inView(page), slowly).toHaveLength(3);
+  await expect.poll(() => inView(page)).toHaveLength(3);
   const planned = await boxOf(page, 'worker1-2');
   expect(planned.x).toBe((await boxOf(page, 'worker1')).x);
 
@@ -85,7 +84,7 @@ test('a layout that the learner has changed stays over steps and reloads, until 
   const topic = await boxOf(page, 'topic:greetings');
   const targetPosition = { x: topic.width - 60, y: topic.height / 2 };
   await tab.dragTo(page.locator('[data-pane="topic:greetings"]'), { targetPosition, steps: 5 });
-  await expect.poll(async () => (await boxOf(page, 'worker1-2')).y, slowly).toBe(topic.y);
+  await expect.poll(async () => (await boxOf(page, 'worker1-2')).y).toBe(topic.y);
   expect(await page.evaluate('localStorage["layout:00-start/01-first-message"]')).toBeDefined();
   await context.close();
 });

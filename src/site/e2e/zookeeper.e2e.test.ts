@@ -65,7 +65,7 @@ test('the lesson works with the network off, and the panel follows both clusters
   await page.getByText(/Node \d leads the quorum/).waitFor();
   await page.locator('.zookeeper-tables').waitFor({ state: 'hidden' });
   await opened.context.close();
-}, 300_000);
+});
 
 test('EFAK finds the cluster with the zk.list of the course, and shows ZooKeeper', async () => {
   const opened = await openOffline('/en/02-monitoring/01-efak/');
@@ -88,4 +88,4 @@ test('EFAK finds the cluster with the zk.list of the course, and shows ZooKeeper
   await efak.getByRole('row', { name: /^zk_packets_received \d+ \d+ \d+$/ }).waitFor();
   await reportLoad(opened, '3 ZooKeeper servers, 3 brokers and EFAK');
   await opened.context.close();
-}, 300_000);
+});

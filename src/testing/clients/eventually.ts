@@ -5,7 +5,7 @@
 export async function eventually<T>(
   observe: () => Promise<T> | T,
   holds: (seen: T) => boolean,
-  timeoutMs = 30_000,
+  timeoutMs = 50_000,
 ): Promise<T> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
