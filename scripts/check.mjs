@@ -5,29 +5,26 @@ import { delimiter, join } from 'node:path';
 import { root } from './lib.mjs';
 
 /**
- * Checks the types of one host's files. The compiler caches its results, so that a second check
- * takes seconds.
+ * Checks the types of one host's files with TypeScript's native compiler. It caches its results, so
+ * that a second check is quicker. More threads would repeat each other's work.
  */
 const types = (host) => [
   `tsc ${host}`,
-  'node_modules/.bin/tsc',
+  process.execPath,
   [
-    '-p',
-    `src/tsconfig.${host}.json`,
-    '--incremental',
-    '--tsBuildInfoFile',
-    `.cache/types/${host}.json`,
+    'node_modules/@typescript/native/bin/tsc',
+    ...['-p', `src/tsconfig.${host}.json`, '--singleThreaded'],
+    ...['--incremental', '--tsBuildInfoFile', `.cache/types/${host}.json`],
   ],
 ];
+/** The slowest first, so that both cores finish together. */
 const steps = [
+  // Only the files that `tsc browser` leaves out.
+  ['astro check', 'node_modules/.bin/astro', ['check', '--tsconfig', 'src/tsconfig.astro.json']],
   ['biome', 'node_modules/.bin/biome', ['check', '--error-on-warnings', '--max-diagnostics=200']],
-  types('universal'),
-  types('browser'),
-  types('node'),
-  types('lessons'),
-  ['astro check', 'node_modules/.bin/astro', ['check']],
   ['zones', 'node_modules/.bin/depcruise', ['src', '--config', '.dependency-cruiser.mjs']],
   ['knip', 'node_modules/.bin/knip', []],
+  ...['browser', 'universal', 'node', 'lessons'].map(types),
 ];
 // The tools' scripts start with `env node`. With this path they run on the project's own Node.
 const path = [join(root, 'node_modules', '.bin'), process.env.PATH].join(delimiter);
