@@ -2,7 +2,6 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { AclAdmin } from '../../client/admin/acl-admin.ts';
@@ -21,6 +20,7 @@ import {
   resourceTypes,
 } from '../../protocol/acls.ts';
 import { type EmbeddedKafka, startKafka } from '../../server/kafka/start-kafka.ts';
+import { problemsInBothSchemes } from '../../testing/browser/axe-problems.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
 import { projectRoot } from '../../testing/project-root.ts';
@@ -125,26 +125,9 @@ async function fill(bootstrap: string): Promise<void> {
   admin.close();
 }
 
-interface Violation {
-  readonly id: string;
-  readonly nodes: readonly { readonly target: readonly string[] }[];
-}
-
 /** Returns what axe finds in light and dark, whether a phone would scroll sideways, and whether the attack has run. */
 async function problemsOf(): Promise<readonly string[]> {
-  const problems: string[] = [];
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await page.evaluate(axe.source);
-    const found = await page.evaluate<readonly Violation[]>(
-      'axe.run().then(({ violations }) => violations)',
-    );
-    problems.push(
-      ...found.map(
-        ({ id, nodes }) => `${colorScheme} ${id}: ${nodes.map(({ target }) => target).join(' ')}`,
-      ),
-    );
-  }
+  const problems = [...(await problemsInBothSchemes(page))];
   await page.setViewportSize({ width: 390, height: 800 });
   // Charts follow the new width a moment later.
   await page

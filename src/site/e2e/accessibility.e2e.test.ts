@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { problemsOf } from '../../testing/browser/axe-problems.ts';
+import { problemsInBothSchemes, problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
@@ -82,13 +82,13 @@ const states: readonly (readonly [string, (page: Page) => Promise<unknown>])[] =
   ],
 ];
 
-test.for(['light', 'dark'] as const)('axe finds nothing in %s', async (colorScheme) => {
+test('axe finds nothing in the lab, in light and dark', async () => {
   const viewport = { width: 1440, height: 900 };
-  const { page, context } = await site.open('/', { colorScheme, viewport });
+  const { page, context } = await site.open('about:blank', { viewport });
   const found: Record<string, readonly string[]> = {};
   for (const [name, enter] of states) {
     await enter(page);
-    found[name] = await problemsOf(page);
+    found[name] = await problemsInBothSchemes(page);
   }
   const problems = Object.entries(found).filter(([, each]) => 0 < each.length);
   expect(Object.fromEntries(problems)).toEqual({});
@@ -123,20 +123,20 @@ test.for([
   },
 );
 
-test.for(['light', 'dark'] as const)('axe finds nothing on a phone in %s', async (colorScheme) => {
+test('axe finds nothing on a phone, in light and dark', async () => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-  const { page, context } = await site.open(lesson, { colorScheme, ...phone });
-  expect(await problemsOf(page), 'the text').toEqual([]);
+  const { page, context } = await site.open(lesson, phone);
+  expect(await problemsInBothSchemes(page), 'the text').toEqual([]);
   const command = page.locator('lab-command').first();
   await command.getByRole('button', { name: 'Run in worker1' }).click();
   await command.getByText('Done', { exact: true }).waitFor();
-  expect(await problemsOf(page), 'output in the text').toEqual([]);
+  expect(await problemsInBothSchemes(page), 'output in the text').toEqual([]);
   await command.getByRole('button', { name: 'Open lab' }).click();
-  expect(await problemsOf(page), 'the open sheet').toEqual([]);
+  expect(await problemsInBothSchemes(page), 'the open sheet').toEqual([]);
   await page.evaluate('lab.showPane("frames")');
   await page.getByText('No requests yet').waitFor();
   await page.evaluate("lab.openFile('worker1', '/home/learner/a.txt')");
   await page.getByRole('textbox', { name: 'a.txt' }).waitFor();
-  expect(await problemsOf(page), 'the editor in place of a panel').toEqual([]);
+  expect(await problemsInBothSchemes(page), 'the editor in place of a panel').toEqual([]);
   await context.close();
 });
