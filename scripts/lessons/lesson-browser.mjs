@@ -1,5 +1,5 @@
 // The browsers of `lessons:check`.
-import { launchChromium, launchChromiumProfile } from '../../src/testing/browser/chromium.ts';
+import { launchChromiumProfile } from '../../src/testing/browser/chromium.ts';
 import { launchFirefox } from '../../src/testing/browser/firefox.ts';
 import { launchWebKit } from '../../src/testing/browser/webkit.ts';
 import { startStandIn } from '../../src/testing/web-container/stand-in.ts';
@@ -11,21 +11,18 @@ import { startStandIn } from '../../src/testing/web-container/stand-in.ts';
 export async function launchBrowser(flags) {
   if (flags.includes('--firefox')) return await launchFirefox();
   if (flags.includes('--webkit')) return await launchWebKit();
-  // Playwright makes and removes the profile's folder.
-  if (flags.includes('--plain-http'))
-    return { newContext: () => launchChromiumProfile(''), close() {} };
-  const browser = await launchChromium();
-  if (!flags.includes('--webcontainer')) return browser;
-  const standIn = await startStandIn();
+  const standIn = flags.includes('--webcontainer') ? await startStandIn() : undefined;
   return {
     /** @param {import('playwright-core').BrowserContextOptions} [options] */
     async newContext(options) {
-      const context = await browser.newContext(options);
-      await context.addInitScript(
-        `${standIn.initScript}; try { localStorage.provider = 'webcontainer'; } catch {}`,
-      );
+      // An ordinary profile, as a learner has. Playwright creates and removes its directory.
+      const context = await launchChromiumProfile('', options);
+      if (standIn !== undefined)
+        await context.addInitScript(
+          `${standIn.initScript}; try { localStorage.provider = 'webcontainer'; } catch {}`,
+        );
       return context;
     },
-    close: () => browser.close().finally(standIn.close),
+    close: () => standIn?.close(),
   };
 }

@@ -7,7 +7,7 @@
 // left before each step: by a reload, a change of the language, back and forward, and a closed tab.
 // `--firefox` uses the system's Firefox, also with `--leave`. `--class` sends the pages with the
 // security policy of a class. `--webkit` uses WebKitGTK. `--plain-http` opens the site as a class's
-// learners do, in an ordinary profile. `--webcontainer` runs the labs on a stand-in for that service.
+// learners do. `--webcontainer` runs the labs on a stand-in for that service.
 // `--layout` measures each step's panes after the lesson. `--phone` taps through it at 390 px.
 // `--small` reads in a window of 1093 × 520, which is a small laptop at 125 %.
 // `--jobs=N` checks N lessons side by side. Only one of them writes at full speed.

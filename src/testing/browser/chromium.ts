@@ -1,5 +1,10 @@
 import { EventEmitter } from 'node:events';
-import { type Browser, type BrowserContext, chromium } from 'playwright-core';
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  chromium,
+} from 'playwright-core';
 import { findChromium } from '../../integration/find-chromium.ts';
 
 /** Emits `context` for each browser profile that is opened here. */
@@ -15,8 +20,14 @@ export async function launchChromium(extraArgs: readonly string[] = []): Promise
  * Like `launchChromium`, with normal windows. Private windows keep a page's files in the browser's process, which is
  * slower.
  */
-export async function launchChromiumProfile(folder: string): Promise<BrowserContext> {
-  const context = await chromium.launchPersistentContext(folder, chromiumOptions([]));
+export async function launchChromiumProfile(
+  folder: string,
+  options: BrowserContextOptions = {},
+): Promise<BrowserContext> {
+  const context = await chromium.launchPersistentContext(folder, {
+    ...options,
+    ...chromiumOptions([]),
+  });
   chromiumEvents.emit('context', context);
   return context;
 }
