@@ -9,7 +9,7 @@ const allCores = { maxWorkers: '100%' };
 const untilItHappens = { expect: { poll: { interval: 1, timeout: 50_000 } } };
 
 /** Each look costs a round trip to a browser or a process, so the looks are further apart. */
-const untilItHappensOutside = { expect: { poll: { interval: 50, timeout: 50_000 } } };
+const untilItHappensOutside = { expect: { poll: { interval: 100, timeout: 50_000 } } };
 
 /** Projects with another number of workers must be in another group. The groups run in turn. */
 const twoAtOnce = { maxWorkers: 2, sequence: { groupOrder: 1 } };
@@ -40,19 +40,27 @@ const e2e = (...names: readonly string[]) =>
 /** They need nothing but Node. */
 const clients = interop('kafkajs', 'platformatic', 'word-count', 'streams-manual', 'kill-nine');
 
-/** They run no cluster whose sessions could expire while a JVM starts beside it. */
-const withoutSessions = interop(
+/** They test no failover within a cluster, so a JVM may start beside them. The others run alone. */
+const withoutFailovers = interop(
   'actions',
   'avro',
   'caddy',
+  'efak-apache',
+  'efak-install',
+  'efak-moves',
   'efak-prometheus',
   'efak-registry',
+  'java-consumer-protocol',
   'java-streams',
   'java-surface',
   'java-tools',
+  'kcat',
+  'kill',
   'lti',
   'mariadb',
+  'named-cluster',
   'same-disk',
+  'secure-cluster',
   'security',
   'transactions-on-disk',
 );
@@ -88,20 +96,6 @@ const longKills = interop(
 /** The browser tests of `npm test`. They have about a minute. */
 const firstSteps = e2e('lab', 'newcomer', 'earlier-releases', 'blocked-storage');
 
-/** They take both cores, depend on what a page can do in a second, or may build the site again. */
-const heavyJourneys = e2e(
-  'checklist',
-  'classroom',
-  'dev-server',
-  'disk',
-  'drawings',
-  'instructors-guide',
-  'page',
-  'panels',
-  'performance',
-  'programs',
-);
-
 /** They replay whole lessons or a whole term. The solutions and the other journeys cover their parts. */
 const longJourneys = e2e('kraft-lessons', 'term', 'zookeeper');
 
@@ -109,7 +103,7 @@ const longJourneys = e2e('kraft-lessons', 'term', 'zookeeper');
 const withJava = e2e('java-bridge');
 
 /** The package as users install it. Needs npm's registry. */
-const installed = { ...inChromium, ...oneAtOnce, testTimeout: 900_000, hookTimeout: 900_000 };
+const installed = { ...inChromium, ...twoAtOnce, testTimeout: 900_000, hookTimeout: 900_000 };
 
 /** It installs and builds the whole project a second time. */
 const fromGit = ['src/bin/git.install.test.ts'];
@@ -131,12 +125,12 @@ const projects = {
     ...untilItHappens,
   },
   clients: { ...withProcesses, ...twoAtOnce, include: clients },
-  interop: { ...withProcesses, ...twoAtOnce, include: withoutSessions },
+  interop: { ...withProcesses, ...twoAtOnce, include: withoutFailovers },
   'interop-alone': {
     ...withProcesses,
     ...oneAtOnce,
     include: interop('*'),
-    exclude: [...clients, ...withoutSessions, ...comparisons, ...longKills, ...frameworks],
+    exclude: [...clients, ...withoutFailovers, ...comparisons, ...longKills, ...frameworks],
   },
   comparisons: {
     ...withProcesses,
@@ -151,9 +145,8 @@ const projects = {
     ...inChromium,
     ...twoAtOnce,
     include: ['src/**/*.e2e.test.ts'],
-    exclude: [...firstSteps, ...heavyJourneys, ...withJava, ...longJourneys],
+    exclude: [...firstSteps, ...withJava, ...longJourneys],
   },
-  'journeys-alone': { ...inChromium, ...oneAtOnce, include: heavyJourneys },
   'long-journeys': { ...inChromium, ...twoAtOnce, include: longJourneys },
   'java-bridge': { ...inChromium, ...oneAtOnce, include: withJava },
   install: { ...installed, include: ['src/**/*.install.test.ts'], exclude: [...fromGit, ...embedding] },

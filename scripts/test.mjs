@@ -1,8 +1,9 @@
 // `npm test` installs, builds, and runs the quick suites. `npm test -- unit e2e` runs the named ones,
 // `npm test -- ci` those that CI adds, and `npm run test:all` every suite. A failed suite does not
 // stop the others. The last line has the totals. With `--no-skips`, a skipped test fails its suite.
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import {
   buildSandboxesIfNeeded,
@@ -16,8 +17,6 @@ import {
 /** @typedef {{ isOk: boolean, passed?: number, failed?: number, skipped?: number, failures?: string[] }} Outcome */
 
 const lessonsCheck = 'scripts/lessons/lessons-check.mjs';
-/** A lesson mostly waits, so three share two cores. */
-const sideBySide = '--jobs=3';
 
 /** Each suite, after what it needs: the built `programs`, the `site`, `chromium`, Apache Kafka's `jars`. */
 const suites = {
@@ -25,9 +24,10 @@ const suites = {
   unit: { needs: [], run: () => vitest('unit') },
   clients: { needs: ['programs'], run: () => vitest('clients') },
   e2e: inChromium(() => vitest('e2e')),
-  solutions: inChromium(() => script(lessonsCheck, sideBySide, '--no-ways', '/en/')),
-  journeys: inChromium(() => vitest('journeys', 'journeys-alone')),
-  drills: { needs: [], run: () => script('scripts/lessons/drills-check.ts') },
+  solutions: inChromium(() => script(lessonsCheck, '--jobs=4', '--no-ways', '/en/')),
+  journeys: inChromium(() => vitest('journeys')),
+  // They run in virtual time, so they can wait for the CPU as long as it takes.
+  drills: { needs: [], inBackground: 'scripts/lessons/drills-check.ts' },
   platform: {
     needs: ['programs', 'site'],
     run: () => script('src/testing/conformance/platform-check.ts'),
@@ -42,7 +42,7 @@ const suites = {
     needs: ['programs', 'site', 'chromium', 'jars'],
     run: () => vitest('java-bridge'),
   },
-  lessons: inChromium(() => script(lessonsCheck, sideBySide)),
+  lessons: inChromium(() => script(lessonsCheck, '--jobs=3')),
   commands: inChromium(() => script(lessonsCheck, '--jobs=2', '--text')),
   'git-install': inChromium(() => vitest('git-install')),
   embedding: inChromium(() => vitest('embedding')),
@@ -70,7 +70,10 @@ if (isNeeded('programs')) buildSandboxesIfNeeded();
 if (isNeeded('site')) buildSiteIfNeeded();
 if (isNeeded('jars') && !script('scripts/fetch-apache-kafka.ts').isOk) process.exit(1);
 if (process.env.TEST_SEED) console.log(`TEST_SEED=${process.env.TEST_SEED}`);
-const results = [...new Set(names)].map(runSuite);
+const chosen = [...new Set(names)];
+const started = chosen.filter((name) => suites[name].inBackground).map(startInBackground);
+const results = chosen.filter((name) => !suites[name].inBackground).map(runSuite);
+results.push(...(await Promise.all(started)));
 printSummary();
 process.exit(results.every(({ isOk }) => isOk) ? 0 : 1);
 
@@ -101,6 +104,19 @@ function runSuite(name) {
   const line = `${outcome.isOk ? 'ok  ' : 'FAIL'} ${name}: ${seconds} s`;
   console.log(line);
   return { ...outcome, line };
+}
+
+/** Runs a suite's script in the time that the other suites leave idle, and prints its output last. */
+function startInBackground(name) {
+  return new Promise((resolve) => {
+    const report = (error, stdout, stderr) => {
+      const line = `${error === null ? 'ok  ' : 'FAIL'} ${name}: in the background`;
+      console.log(`\n── ${name}\n${stdout}${stderr}${line}`);
+      resolve({ isOk: error === null, line });
+    };
+    const { pid } = execFile(bundledNode(), [suites[name].inBackground], { cwd: root }, report);
+    setPriority(pid, constants.priority.PRIORITY_LOW);
+  });
 }
 
 /** @returns {Outcome} */
