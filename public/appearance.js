@@ -17,6 +17,7 @@
     return;
   }
   root.classList.add('has-script');
+  deferEarlyClick();
   if (history.state && history.state.isLabOpen) root.classList.add('with-lab');
   // A written script runs before the page's other modules. `URL.parse` is the newest polyfilled feature.
   if (!('parse' in URL)) {
@@ -33,6 +34,23 @@
     // Storage is switched off: the defaults do.
   }
   if (location.pathname === new URL('.', script.src).pathname) openInLanguage(wish, script.dataset.languages.split(' '));
+
+  /** On a slow network, buttons show before their modules have run. The last click on one waits for them. */
+  function deferEarlyClick() {
+    var clicked;
+    function hold(event) {
+      var button = event.target.closest('button');
+      if (!button) return;
+      clicked = button;
+      event.preventDefault();
+      event.stopPropagation();
+    }
+    addEventListener('click', hold, true);
+    addEventListener('DOMContentLoaded', function () {
+      removeEventListener('click', hold, true);
+      if (clicked) clicked.click();
+    });
+  }
 
   /** Leaves the site's root for the start page in the first wished language, unless the root shows that one. */
   function openInLanguage(wishes, offered) {

@@ -32,6 +32,19 @@ describe('without script', () => {
   });
 });
 
+test('a click on Run before the page’s modules have arrived runs the command once', async () => {
+  const { page, context } = await site.open('about:blank', { serviceWorkers: 'block' });
+  const modules = Promise.withResolvers();
+  await context.route('**/_astro/*.js', (route) => modules.promise.then(() => route.continue()));
+  await page.goto(site.origin + lesson, { waitUntil: 'commit' });
+  const command = page.locator('lab-command').first();
+  await command.getByRole('button', { name: 'Run' }).dblclick();
+  expect(await page.evaluate('typeof lab.start')).toBe('undefined');
+  modules.resolve();
+  await command.getByText('Done', { exact: true }).waitFor();
+  expect((await page.evaluate('lab.screen("worker1")')).match(/cd \$KAFKA_HOME/g)).toHaveLength(1);
+});
+
 describe('thinking before running', () => {
   const path = '/en/01-performance/02-what-changes-it/';
   const key = 'runs:01-performance/02-what-changes-it';
