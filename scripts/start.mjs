@@ -26,6 +26,12 @@ if (process.argv.includes('--help') || process.argv.includes('-h')) {
   console.log(help);
   process.exit(0);
 }
+// Releases have accepted any argument, so this is only a warning.
+const unknown = process.argv.slice(2).filter((word) => !['--classroom', '--tls'].includes(word));
+if (0 < unknown.length)
+  console.warn(
+    `Ignoring ${unknown.join(' ')}. The flags are --classroom and --tls; set the address with PORT and HOST. See npm start -- --help.`,
+  );
 installIfNeeded();
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();

@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { skipPrefetch } from '../../testing/browser/skip-prefetch.ts';
 import { projectRoot } from '../../testing/project-root.ts';
@@ -37,6 +38,15 @@ async function startAsTheGuideSays(): Promise<string> {
   }
   return output;
 }
+
+test('a mistyped flag of npm start is named before anything is built', async () => {
+  const env = { ...process.env, HOST: '127.0.0.1', PORT: '0' };
+  const options = { cwd: projectRoot, detached: true, env };
+  const child = spawn(process.execPath, ['scripts/start.mjs', '--clasroom'], options);
+  onTestFinished(() => void process.kill(-child.pid!, 'SIGKILL'));
+  const [warning] = await once(child.stderr, 'data');
+  expect(String(warning)).toMatch(/^Ignoring --clasroom\. The flags are --classroom/);
+});
 
 test('a new instructor who does what the guide says holds a class', async () => {
   const output = await startAsTheGuideSays();
