@@ -21,7 +21,8 @@ export function watchServers({ network, scheduler }: ClientPorts, watched: Watch
   let timer: Disposable | undefined;
   let isDisposed = false;
   const probe = async (url: string) => {
-    const [, secure, host = '', port] = /^http(s)?:\/\/\[?(.*?)\]?(?::(\d+))?\/?$/.exec(url) ?? [];
+    const [, secure, host = '', port] =
+      /^http(s)?:\/\/\[?([^/]*?)\]?(?::(\d+))?(?:\/|$)/.exec(url) ?? [];
     const address = { host, port: Number(port ?? (secure === undefined ? 80 : 443)) };
     try {
       (await network.connect(address, { timeoutMs: probeMsMax })).dispose();
