@@ -1,0 +1,19 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { ItemStorage } from '../../../testing/browser/item-storage.ts';
+import { stack } from './layout.ts';
+import { readOwnLayout, storeOwnLayout } from './own-layout.ts';
+
+afterEach(() => vi.unstubAllGlobals());
+
+const confine = (isConfined) =>
+  vi.stubGlobal('document', { documentElement: { hasAttribute: () => isConfined } });
+
+test('a shared link neither gets nor changes the visitor’s layout', () => {
+  vi.stubGlobal('localStorage', new ItemStorage());
+  storeOwnLayout('playground', stack('preview'));
+  confine(true);
+  expect(readOwnLayout('playground')).toBeUndefined();
+  storeOwnLayout('playground', stack('frames'));
+  confine(false);
+  expect(readOwnLayout('playground')).toEqual(stack('preview'));
+});
