@@ -89,6 +89,11 @@ test.each([
   expect(await project.run(`brokerlab ${words}`, 2)).toBe(`brokerlab: ${line}\n`);
 });
 
+test('asking a stop script for help stops nothing', async () => {
+  for (const words of ['help kafka-server-stop', 'zookeeper-server-stop.sh --help'])
+    expect(await project.run(`brokerlab ${words}`)).toMatch(/^Usage: brokerlab \w+-server-stop\n/);
+});
+
 test('the manual’s tests pass under node:test, vitest and jest, and the package passes strict checks', async () => {
   const other = anotherProject();
   await other.run(

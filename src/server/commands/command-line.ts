@@ -16,7 +16,12 @@ async function run(
   commands: Commands,
 ): Promise<ExitCode> {
   const tool = name.replace(/\.(sh|bat)$/, '');
-  if (toolNames().includes(tool)) return await runTool(tool, words);
+  if (toolNames().includes(tool)) {
+    // Kafka's stop scripts ignore --help and stop the servers.
+    if (!tool.endsWith('-stop') || !words.some(isHelp)) return await runTool(tool, words);
+    print(`Usage: brokerlab ${tool}\n\nStops the servers of that kind on this machine.`);
+    return 0;
+  }
   if (name === 'help' && 0 < words.length) return await run([...words, '--help'], commands);
   if (name === 'help' || isHelp(name)) print(await overview(commands));
   else if (name === '--version') print(packageVersion());
@@ -38,5 +43,5 @@ async function overview(commands: Commands): Promise<string> {
   const tools = toolNames()
     .join(' ')
     .replace(/(.{1,76})( |$)/g, '  $1\n');
-  return `Usage: brokerlab COMMAND [ARGUMENTS]\n\n${rows.join('\n')}\n\nKafka's tools:\n${tools}\nEach command has --help.`;
+  return `Usage: brokerlab COMMAND [ARGUMENTS]\n\n${rows.join('\n')}\n\nKafka's tools:\n${tools}\nBrokerlab's commands and most tools have --help.`;
 }
