@@ -52,7 +52,7 @@ export function streamsRestoreSection(figures: StreamsRestoreFigures): string[] 
   return [
     '## Restoring a store',
     '',
-    `The engines run ${figures.rounds} rounds. A new process restores a store in memory from a changelog of ${figures.keys.toLocaleString('en')} keys in four partitions, on our broker. Its time to start with an empty changelog is subtracted.`,
+    `The engines run ${figures.rounds} rounds. A new process restores a store in memory from a changelog of ${figures.keys.toLocaleString('en')} keys with values of 8 bytes, in four partitions on our broker. Its time to start with an empty changelog is subtracted.`,
     '',
     ...comparisonTable(figures, measures),
   ];

@@ -83,8 +83,8 @@ async function measureRates(
   }
 }
 
-const methodOf = ({ rounds, seconds }: Plan) =>
-  `Each engine runs an application with one thread, on our broker, and commits every second. After a warm-up, the two run ${rounds} rounds. A round ends when the application has committed a new batch of lines, after about ${seconds} s. A line has five words, and there are four partitions.`;
+const methodOf = ({ rounds }: Plan) =>
+  `Each engine runs an application with one thread, on our broker, and commits every second. After a warm-up, the two run ${rounds} rounds. A round ends when the application has committed a new batch of lines. A line has five words, and there are four partitions.`;
 
 export function streamsSection(figures: StreamsFigures): string[] {
   return [
