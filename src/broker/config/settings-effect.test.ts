@@ -99,3 +99,18 @@ test('offsets.topic.compression.codec compresses committed offsets, and they are
     'committedOffset: 3',
   );
 });
+
+test('DeleteRecords refuses a topic that is compacted by a dynamic default', async () => {
+  const cluster = await startTestCluster();
+  const asker = await askerOf(cluster);
+  await asker.ask('Produce', 9, () => produce('orders', batch({ times: [cluster.clock.nowMs()] })));
+  const configs = [{ name: 'log.cleanup.policy', configOperation: 0, value: 'compact' }];
+  await asker.ask('IncrementalAlterConfigs', 1, () => ({
+    resources: [{ resourceType: 4, resourceName: '', configs }],
+  }));
+  await cluster.scheduler.advance(1_000);
+  const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 1 }] }];
+  const response = await asker.ask('DeleteRecords', 2, () => ({ topics, timeoutMs: 1_000 }));
+  expect(response).toContain('POLICY_VIOLATION');
+  expect(cluster.broker.services.replicas.local('orders', 0).log.logStartOffset).toBe(0);
+});

@@ -1,5 +1,4 @@
 import { sleep } from '../../base/scheduler.ts';
-import { topicConfigOverrides } from '../../controller/image/metadata-image.ts';
 import { errorCodeOf } from '../../protocol/error-codes.ts';
 import { type Refusal, refusal } from '../../protocol/refusal.ts';
 import type { MessageInput } from '../../protocol/schema.ts';
@@ -121,9 +120,7 @@ function deleteRecords(
   const partition = node.replicas.leader(topic, partitionIndex);
   if (partition.kind === 'refusal') return partition;
   if (isInternalTopic(topic)) return refusal('INVALID_TOPIC_EXCEPTION');
-  const overrides = topicConfigOverrides(node.controller.image, topic);
-  const policy = overrides.get('cleanup.policy') ?? node.config.string('log.cleanup.policy');
   // As in Kafka, records cannot be deleted from a topic that is only compacted.
-  if (!policy.includes('delete')) return refusal('POLICY_VIOLATION');
+  if (!partition.log.config.cleanupPolicy.includes('delete')) return refusal('POLICY_VIOLATION');
   return partition.deleteRecords(offset) ? partition : refusal('OFFSET_OUT_OF_RANGE');
 }
