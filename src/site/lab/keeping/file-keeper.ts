@@ -189,6 +189,8 @@ export class FileKeeper {
     const own = listOf(files);
     for (const [key, text] of Object.entries(own))
       if (incoming.includes(key)) await this.#write(key, text);
+    // Machines that came back with the old text would otherwise upload it as the newest edit.
+    await this.#sandbox.keepNow();
     const isWritten = (progress: StoredProgress, key: string) =>
       incoming.includes(key) && listOf(progress.files)[key] === own[key];
     await this.#change((progress) => ({

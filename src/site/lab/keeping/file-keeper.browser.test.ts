@@ -1,0 +1,42 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { listOf } from '../../work/file-list.ts';
+import { withTaken } from '../../work/merge-files.ts';
+import { changeProgress, forgetProgress, readProgress } from '../../work/progress-store.ts';
+import { FileKeeper } from './file-keeper.ts';
+
+const path = '/home/learner/a.txt';
+
+/** A stand-in for machines with one file. Only `keepNow` persists it. */
+function bootFrom(stored) {
+  const machine = { text: stored.text };
+  return Object.assign(machine, {
+    machines: ['worker1'],
+    restored: {},
+    files: {
+      watch: () => () => {},
+      read: async () => new TextEncoder().encode(machine.text),
+      write: async (_machine, _path, text) => void Object.assign(machine, { text }),
+    },
+    snapshotChanges: async () => ({ worker1: { [path]: { content: machine.text } } }),
+    keepNow: async () => void Object.assign(stored, { text: machine.text }),
+  });
+}
+
+test('a file from another computer survives a page that is left right after it has arrived', async () => {
+  // A confined page holds the progress in memory.
+  const documentElement = { hasAttribute: () => true };
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { documentElement }));
+  const lesson = { id: '1/arrival', contentHash: '' };
+  onTestFinished(() => forgetProgress(lesson.id).finally(vi.unstubAllGlobals));
+  const stored = { text: 'old' };
+  const left = new FileKeeper(bootFrom(stored), lesson, 'slot');
+  await left.start();
+  await changeProgress(lesson, (progress) => withTaken(progress, { [`worker1${path}`]: 'new' }, 1));
+  await left.flush();
+  await left.flush();
+
+  const machine = bootFrom(stored);
+  await new FileKeeper(machine, lesson, 'slot').start();
+  expect(machine.text).toBe('new');
+  expect(listOf((await readProgress(lesson)).files)).toEqual({ [`worker1${path}`]: 'new' });
+});
