@@ -1,89 +1,123 @@
-// The architecture, as data. A zone imports itself and the zones of lower rows.
+// The architecture, as data. Each list runs from the top down, and code imports only from the rows
+// below its own.
 import { existsSync, readdirSync } from 'node:fs';
 
-const rows = [
-  ['bin', 'integration'],
-  ['server', 'site'],
-  ['runtime'],
-  ['cli', 'drills', 'classroom', 'checker'],
-  ['broker', 'monitor', 'streams', 'registry'],
-  ['zookeeper'],
-  ['client', 'storage', 'coordinator', 'controller', 'raft', 'shell'],
-  ['protocol', 'http', 'course', 'ui'],
-  ['host/virtual', 'host/nodejs', 'host/browser'],
+/** The directories of `src/`. */
+const directories = [
+  ['package'],
+  ['site'],
+  ['lab', 'class'],
+  ['course', 'streams', 'efak'],
+  ['kafka'],
+  ['ui'],
   ['base'],
 ];
+
+/** The zones of a directory. Where a list ends with `rest`, all other files form the lowest row. */
+const rest = '*';
+const zones = {
+  package: [['bin'], ['integration'], ['commands'], ['server']],
+  lab: [['bridge', 'container'], ['runtime'], ['shell', 'watchers']],
+  class: [['server'], [rest]],
+  course: [['drills'], ['checker'], ['model']],
+  streams: [['nodejs'], [rest]],
+  efak: [['nodejs'], [rest]],
+  kafka: [
+    ['embedded'],
+    ['tools', 'bridge'],
+    ['broker', 'registry'],
+    ['zookeeper'],
+    ['client', 'storage', 'coordinator', 'controller', 'raft'],
+    ['protocol'],
+  ],
+  base: [['host/virtual', 'host/nodejs', 'host/browser', 'http', 'terminal'], [rest]],
+};
 /** The only imports between zones of one row. */
-const arrows = { bin: ['integration'], drills: ['cli', 'checker'], checker: ['cli'], classroom: ['checker'], controller: ['raft'], raft: ['storage'] };
+const arrows = { 'kafka/controller': ['kafka/raft'], 'kafka/raft': ['kafka/storage'] };
+
+/** The layers inside a zone. Types may be imported from any layer. */
+const layers = {
+  'kafka/broker': [['handlers', 'migration'], ['replication', 'zookeeper'], ['metadata'], ['network', 'config']],
+  'kafka/client': [['share'], ['producer', 'consumer'], ['admin'], ['connection']],
+  'kafka/zookeeper': [['server', 'client'], ['ensemble'], ['tree'], ['wire']],
+  streams: [['test-driver', 'observer'], ['tasks'], ['dsl'], ['topology'], ['state'], ['records']],
+};
+
+/** Code that needs Node. Only such code may import it. */
+const nodeZones = [
+  'package',
+  'lab/bridge',
+  'lab/container',
+  'class/server',
+  'streams/nodejs',
+  'efak/nodejs',
+  'kafka/embedded',
+  'base/host/nodejs',
+];
+/** Only these zones choose a host. All others get the ports as parameters. */
+const hostUsers = [...nodeZones, 'site', 'lab/runtime', 'base/host'];
+
+const inKafka = (...names) => names.map((name) => `kafka/${name}`);
 /** Imports that the rows would allow and the design does not. */
 const never = {
-  site: ['cli', 'broker', 'storage', 'coordinator', 'controller', 'raft', 'host/nodejs'],
-  raft: ['course', 'http'],
+  site: inKafka('tools', 'broker', 'storage', 'coordinator', 'controller', 'raft'),
+  class: ['course/drills', 'kafka/tools'],
+  'lab/shell': ['course', 'streams', 'efak', 'kafka'],
+  'course/model': ['kafka', 'ui'],
+  streams: inKafka('tools', 'broker', 'registry'),
+  efak: inKafka('tools', 'broker', 'registry'),
+  'kafka/protocol': ['ui', 'base/http'],
+  'kafka/raft': ['base/http'],
+  ui: ['base/http'],
 };
-/** Folders inside a zone, from the top. A folder imports values only from itself and lower ones. */
-const rooms = {
-  broker: [['handlers', 'migration'], ['replication', 'zookeeper'], ['metadata'], ['network', 'config']],
-  client: [['share'], ['producer', 'consumer'], ['admin'], ['connection']],
-  streams: [['test-driver', 'observer'], ['tasks'], ['dsl'], ['topology'], ['state'], ['records']],
-  zookeeper: [['server', 'client'], ['ensemble'], ['tree'], ['wire']],
-};
-/** Only these zones choose a host. All others get the ports as parameters. */
-const hostUsers = new Set(['bin', 'server', 'site', 'runtime']);
 
-const zones = rows.flat();
-checkEveryFolderHasAZone();
-checkEveryZoneHasAReadme();
+const pathOf = (name) => `^src/${name}/`;
+const tests = ['\\.(test|bench)\\.ts$', '/testing/'];
 
-function checkEveryZoneHasAReadme() {
-  for (const zone of [...zones, 'testing']) {
-    for (const path of [`src/${zone}/`, `src/${zone.split('/')[0]}/README.md`]) {
-      if (!existsSync(new URL(path, import.meta.url))) throw new Error(`The zone ${zone} lacks ${path}.`);
-    }
+/** Returns a rule that forbids product code in `from` to import from `to`. */
+function forbid(name, from, to) {
+  const pathNot = [...tests, ...(from.pathNot ?? [])];
+  return { name, severity: 'error', from: { ...from, pathNot }, to };
+}
+
+/** Returns the rules that keep each name in `rows` from importing its own row or a higher one. */
+function orderRules(parent, rows) {
+  const named = rows.map((row) => row.filter((name) => name !== rest).map((name) => parent + name));
+  const rules = named.flatMap((row, index) =>
+    row.flatMap((name) => {
+      const allowed = [name, ...(arrows[name] ?? [])];
+      const banned = named.slice(0, index + 1).flat().filter((other) => !allowed.includes(other));
+      if (banned.length === 0) return [];
+      return forbid(`order-${name}`, { path: pathOf(name) }, { path: banned.map(pathOf) });
+    }),
+  );
+  if (!rows.flat().includes(rest)) return rules;
+  const above = named.flat().map(pathOf);
+  return [...rules, forbid(`order-${parent}`, { path: `^src/${parent}`, pathNot: above }, { path: above })];
+}
+
+function layerRules(zone, rows) {
+  const paths = rows.map((row) => row.map((name) => pathOf(`${zone}/${name}`)));
+  return paths.slice(1).map((path, above) => {
+    const to = { path: paths.slice(0, above + 1).flat(), dependencyTypesNot: ['type-only'] };
+    return forbid(`layers-${zone}`, { path }, to);
+  });
+}
+
+/** Throws if `src/<parent>` has a subdirectory that `rows` does not list, or lacks one that it lists. */
+function requireListed(parent, rows) {
+  const listed = rows.flat().filter((name) => name !== rest);
+  const missing = listed.find((name) => !existsSync(new URL(`src/${parent}${name}/`, import.meta.url)));
+  if (missing !== undefined) throw new Error(`.dependency-cruiser.mjs lists src/${parent}${missing}/, which does not exist.`);
+  if (rows.flat().includes(rest)) return;
+  for (const entry of readdirSync(new URL(`src/${parent}`, import.meta.url), { withFileTypes: true })) {
+    if (!entry.isDirectory() || [...listed, 'testing'].includes(entry.name)) continue;
+    throw new Error(`src/${parent}${entry.name}/ is in no row. Add it to .dependency-cruiser.mjs and to src/${parent}README.md.`);
   }
 }
 
-function checkEveryFolderHasAZone() {
-  const listed = new Set([...zones.map((zone) => zone.split('/')[0]), 'testing']);
-  const folders = readdirSync(new URL('src/', import.meta.url), { withFileTypes: true });
-  for (const folder of folders) {
-    if (!folder.isDirectory() || listed.has(folder.name)) continue;
-    throw new Error(
-      `src/${folder.name}/ is in no zone. Add it to a row in .dependency-cruiser.mjs and to the table in src/README.md.`,
-    );
-  }
-}
-
-function mayImport(zone) {
-  const row = rows.findIndex((names) => names.includes(zone));
-  return rows
-    .slice(row + 1)
-    .flat()
-    .concat(arrows[zone] ?? [])
-    .filter((name) => !never[zone]?.includes(name))
-    .filter((name) => !name.startsWith('host/') || hostUsers.has(zone));
-}
-
-const pathOf = (zone) => `^src/${zone}/`;
-const tests = '\\.(test|bench)\\.ts$';
-
-const zoneRules = zones.map((zone) => ({
-  name: `zone-${zone}`,
-  severity: 'error',
-  from: { path: pathOf(zone), pathNot: tests },
-  to: { path: '^src/', pathNot: [zone, ...mayImport(zone)].map(pathOf) },
-}));
-
-const roomRules = Object.entries(rooms).flatMap(([zone, order]) =>
-  order.slice(1).map((names, above) => ({
-    name: `rooms-${zone}-${names.join('-')}`,
-    severity: 'error',
-    from: { path: names.map((name) => pathOf(`${zone}/${name}`)), pathNot: tests },
-    to: {
-      path: order.slice(0, above + 1).flatMap((upper) => upper.map((name) => pathOf(`${zone}/${name}`))),
-      dependencyTypesNot: ['type-only'],
-    },
-  })),
-);
+requireListed('', directories);
+for (const [name, rows] of Object.entries(zones)) requireListed(`${name}/`, rows);
 
 export default {
   forbidden: [
@@ -91,18 +125,19 @@ export default {
     {
       name: 'internal-is-private',
       severity: 'error',
-      from: { path: '^src/([^/]+)/' },
-      to: { path: '^src/[^/]+/internal/', pathNot: '^src/$1/' },
+      from: { pathNot: pathOf('kafka/protocol') },
+      to: { path: pathOf('kafka/protocol/internal') },
     },
-    {
-      name: 'no-tests-in-production',
-      severity: 'error',
-      from: { pathNot: `${tests}|^src/testing/` },
-      to: { path: '^src/testing/|\\.test\\.ts$' },
-    },
+    forbid('no-tests-in-production', { path: '^src/' }, { path: ['^src/(.*/|)testing/', '\\.test\\.ts$'] }),
     { name: 'no-scripts-in-src', severity: 'error', from: { path: '^src/' }, to: { path: '^scripts/' } },
-    ...zoneRules,
-    ...roomRules,
+    forbid('needs-node', { path: '^src/', pathNot: nodeZones.map(pathOf) }, { path: nodeZones.map(pathOf) }),
+    forbid('ports-not-hosts', { path: '^src/', pathNot: hostUsers.map(pathOf) }, { path: pathOf('base/host') }),
+    ...orderRules('', directories),
+    ...Object.entries(zones).flatMap(([name, rows]) => orderRules(`${name}/`, rows)),
+    ...Object.entries(layers).flatMap(([zone, rows]) => layerRules(zone, rows)),
+    ...Object.entries(never).map(([zone, banned]) =>
+      forbid(`never-${zone}`, { path: pathOf(zone), pathNot: nodeZones.map(pathOf) }, { path: banned.map(pathOf) }),
+    ),
   ],
   options: {
     tsPreCompilationDeps: true,

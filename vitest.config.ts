@@ -106,10 +106,10 @@ const withJava = e2e('java-bridge');
 const installed = { ...inChromium, ...twoAtOnce, testTimeout: 900_000, hookTimeout: 900_000 };
 
 /** It installs and builds the whole project a second time. */
-const fromGit = ['src/bin/git.install.test.ts'];
+const fromGit = ['src/package/bin/git.install.test.ts'];
 
 /** It builds a Starlight site several times. */
-const embedding = ['src/bin/embedding.install.test.ts'];
+const embedding = ['src/package/bin/embedding.install.test.ts'];
 
 const projects = {
   unit: {

@@ -10,9 +10,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { fail, root } from '../scripts/lib.mjs';
-import { Consumer } from '../src/client/consumer/consumer.ts';
-import { Producer } from '../src/client/producer/producer.ts';
-import { freePort } from '../src/host/nodejs/free-port.ts';
+import { freePort } from '../src/base/host/nodejs/free-port.ts';
 import {
   adminAs,
   ClusterClass,
@@ -21,7 +19,9 @@ import {
   readAs,
   startNamedCluster,
   writeAs,
-} from '../src/testing/classroom/cluster-class.ts';
+} from '../src/class/testing/cluster-class.ts';
+import { Consumer } from '../src/kafka/client/consumer/consumer.ts';
+import { Producer } from '../src/kafka/client/producer/producer.ts';
 import { findApacheKafka } from '../src/testing/processes/apache-kafka.ts';
 import { atExit } from '../src/testing/processes/at-exit.ts';
 import { apacheKafkaLauncher } from '../src/testing/processes/broker-process.ts';
@@ -95,7 +95,7 @@ const env = {
 const port = await freePort();
 const server = spawn(
   process.execPath,
-  ['src/testing/classroom/classroom-process.ts', folder, `${port}`],
+  ['src/class/testing/classroom-process.ts', folder, `${port}`],
   {
     cwd: root,
     env,

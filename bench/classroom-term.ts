@@ -5,10 +5,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { readBuiltSite } from '../src/server/built-site.ts';
-import { ReturningClient } from '../src/testing/classroom/returning-client.ts';
-import { type ServerProcess, startServerProcess } from '../src/testing/classroom/server-process.ts';
-import { termBackup } from '../src/testing/classroom/term-backup.ts';
+import { ReturningClient } from '../src/class/testing/returning-client.ts';
+import { type ServerProcess, startServerProcess } from '../src/class/testing/server-process.ts';
+import { termBackup } from '../src/class/testing/term-backup.ts';
+import { readBuiltSite } from '../src/package/server/built-site.ts';
 import { residentMemoryOf } from '../src/testing/processes/resident-memory.ts';
 
 const limits = { ratio: 10, megabytes: 500 };

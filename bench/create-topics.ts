@@ -1,5 +1,5 @@
 import { type ITopicConfig, Kafka, logLevel } from 'kafkajs';
-import { eventually } from '../src/testing/clients/eventually.ts';
+import { eventually } from '../src/testing/eventually.ts';
 
 const deadlineMs = 300_000;
 

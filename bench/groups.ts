@@ -1,5 +1,5 @@
-import { Admin } from '../src/client/admin/admin.ts';
-import { JavaMembers } from '../src/testing/groups/java-members.ts';
+import { Admin } from '../src/kafka/client/admin/admin.ts';
+import { JavaMembers } from '../src/kafka/coordinator/testing/java-members.ts';
 import { localClientPorts } from '../src/testing/local-node.ts';
 import { type BrokerLauncher, BrokerProcess } from '../src/testing/processes/broker-process.ts';
 import { findJavaClient, type JavaClient } from '../src/testing/processes/java-client.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import { createSiteServer } from '../src/server/site-server.ts';
+import { createSiteServer } from '../src/package/server/site-server.ts';
 import { launchChromiumProfile } from '../src/testing/browser/chromium.ts';
 import type { LabStartFigures } from './results.ts';
 

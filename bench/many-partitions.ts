@@ -1,11 +1,11 @@
-import type { NodeChannel } from '../src/broker/metadata/channel/node-channel.ts';
+import type { NodeChannel } from '../src/kafka/broker/metadata/channel/node-channel.ts';
 import {
   createTopicsCall,
   describeQuorumCall,
   metadataCall,
-} from '../src/client/connection/api-calls.ts';
-import { type ErrorCode, errorNameOf } from '../src/protocol/error-codes.ts';
-import { eventually } from '../src/testing/clients/eventually.ts';
+} from '../src/kafka/client/connection/api-calls.ts';
+import { type ErrorCode, errorNameOf } from '../src/kafka/protocol/error-codes.ts';
+import { eventually } from '../src/testing/eventually.ts';
 import { channelTo } from '../src/testing/local-node.ts';
 import type { BrokerLauncher } from '../src/testing/processes/broker-process.ts';
 import { ClusterProcesses } from '../src/testing/processes/cluster-processes.ts';

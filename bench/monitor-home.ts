@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { NodeFileSystem } from '../src/host/nodejs/node-file-system.ts';
-import { openTables, type Tables } from '../src/monitor/store/schema.ts';
-import { SqliteDatabase } from '../src/monitor/store/sqlite-database.ts';
+import { NodeFileSystem } from '../src/base/host/nodejs/node-file-system.ts';
+import { openTables, type Tables } from '../src/efak/store/schema.ts';
+import { SqliteDatabase } from '../src/efak/store/sqlite-database.ts';
 import { projectRoot } from '../src/testing/project-root.ts';
 
 /** How far back each step reaches, as `metric-store.ts` keeps it. */

@@ -1,8 +1,8 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
-import { Producer } from '../src/client/producer/producer.ts';
-import type { MessagePage } from '../src/monitor/records/message.ts';
-import { EfakProcess } from '../src/testing/efak/efak-process.ts';
+import type { MessagePage } from '../src/efak/records/message.ts';
+import { EfakProcess } from '../src/efak/testing/efak-process.ts';
+import { Producer } from '../src/kafka/client/producer/producer.ts';
 import { localClientPorts } from '../src/testing/local-node.ts';
 import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
 import { residentMemoryOf } from '../src/testing/processes/resident-memory.ts';

@@ -1,12 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Admin } from '../src/client/admin/admin.ts';
-import { GroupAdmin } from '../src/client/admin/group-admin.ts';
-import { freePort } from '../src/host/nodejs/free-port.ts';
-import type { ClusterSnapshot } from '../src/monitor/collect/cluster-snapshot.ts';
-import { serverHost } from '../src/monitor/programs/efak-host.ts';
-import { eventually } from '../src/testing/clients/eventually.ts';
+import { freePort } from '../src/base/host/nodejs/free-port.ts';
+import type { ClusterSnapshot } from '../src/efak/collect/cluster-snapshot.ts';
+import { serverHost } from '../src/efak/programs/efak-host.ts';
+import { Admin } from '../src/kafka/client/admin/admin.ts';
+import { GroupAdmin } from '../src/kafka/client/admin/group-admin.ts';
+import { eventually } from '../src/testing/eventually.ts';
 import { localClientPorts } from '../src/testing/local-node.ts';
 import { atExit } from '../src/testing/processes/at-exit.ts';
 import { BrokerProcess } from '../src/testing/processes/broker-process.ts';

@@ -6,11 +6,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
+import { findKafkaStreams, type StreamsEngine } from '../src/streams/testing/streams-process.ts';
 import { findApacheKafka, findApacheKafka4 } from '../src/testing/processes/apache-kafka.ts';
 import { exitOnSignals } from '../src/testing/processes/at-exit.ts';
 import { apacheKafkaLauncher, brokerlab } from '../src/testing/processes/broker-process.ts';
 import { projectRoot } from '../src/testing/project-root.ts';
-import { findKafkaStreams, type StreamsEngine } from '../src/testing/streams/streams-process.ts';
 import { measureBridge } from './bridge.ts';
 import { measureBrokers } from './brokers.ts';
 import { measureClusters } from './cluster.ts';

@@ -1,4 +1,8 @@
 import { createInterface } from 'node:readline';
+import {
+  enableShareGroups,
+  quickShareProperties,
+} from '../src/kafka/broker/testing/share/share-setup.ts';
 import { localClientPorts } from '../src/testing/local-node.ts';
 import type { ApacheKafka } from '../src/testing/processes/apache-kafka.ts';
 import { atExit } from '../src/testing/processes/at-exit.ts';
@@ -8,7 +12,6 @@ import {
   brokerlab,
 } from '../src/testing/processes/broker-process.ts';
 import { findJavaClient } from '../src/testing/processes/java-client.ts';
-import { enableShareGroups, quickShareProperties } from '../src/testing/share/share-setup.ts';
 import { BenchError } from './bench-error.ts';
 import { type Comparison, comparisonTable, type Plan, rate, takeTurns } from './turns.ts';
 

@@ -1,6 +1,6 @@
 // The topics that the Streams benchmarks read.
-import { Admin } from '../src/client/admin/admin.ts';
-import { Producer } from '../src/client/producer/producer.ts';
+import { Admin } from '../src/kafka/client/admin/admin.ts';
+import { Producer } from '../src/kafka/client/producer/producer.ts';
 import { localClientPorts } from '../src/testing/local-node.ts';
 
 const wordsPerLine = 5;

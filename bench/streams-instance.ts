@@ -1,13 +1,13 @@
 import { join } from 'node:path';
-import { bundleEntries } from '../src/integration/bundle.ts';
-import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
-import { projectRoot } from '../src/testing/project-root.ts';
-import type { ApplicationName } from '../src/testing/streams/applications.ts';
+import { bundleEntries } from '../src/package/integration/bundle.ts';
+import type { ApplicationName } from '../src/streams/testing/applications.ts';
 import {
   type StreamsEngine,
   StreamsProcess,
   untilProcessed,
-} from '../src/testing/streams/streams-process.ts';
+} from '../src/streams/testing/streams-process.ts';
+import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
+import { projectRoot } from '../src/testing/project-root.ts';
 import { createStreamsTopics, type RecordAt, writeRecords } from './streams-input.ts';
 
 export const streamsTimeoutMs = 1_800_000;
@@ -18,7 +18,7 @@ export type Store = 'in_memory' | 'rocksDB';
 /** The engine as the package has it. Run from its source, it would share the process with Node's TypeScript compiler. */
 export async function bundleOurEngine(): Promise<StreamsEngine> {
   const folder = join(projectRoot, '.cache', 'bench-streams');
-  await bundleEntries(folder, { application: 'src/testing/streams/run-application.ts' });
+  await bundleEntries(folder, { application: 'src/streams/testing/run-application.ts' });
   return {
     name: 'Brokerlab',
     command: (application) => [process.execPath, join(folder, 'application.mjs'), application],

@@ -1,4 +1,4 @@
-import type { ApplicationName } from '../src/testing/streams/applications.ts';
+import type { ApplicationName } from '../src/streams/testing/applications.ts';
 import { distinctKeys, lines } from './streams-input.ts';
 import { bundleOurEngine, type Store, StreamsInstance } from './streams-instance.ts';
 import { table } from './tables.ts';

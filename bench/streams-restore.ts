@@ -1,5 +1,5 @@
+import { type StreamsEngine, StreamsProcess } from '../src/streams/testing/streams-process.ts';
 import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
-import { type StreamsEngine, StreamsProcess } from '../src/testing/streams/streams-process.ts';
 import { createStreamsTopics, distinctKeys, writeRecords } from './streams-input.ts';
 import { bundleOurEngine, streamsTimeoutMs } from './streams-instance.ts';
 import { type Comparison, comparisonTable, type Plan, rate, takeTurns } from './turns.ts';

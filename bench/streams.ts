@@ -1,5 +1,5 @@
-import type { ApplicationName } from '../src/testing/streams/applications.ts';
-import type { StreamsEngine } from '../src/testing/streams/streams-process.ts';
+import type { ApplicationName } from '../src/streams/testing/applications.ts';
+import type { StreamsEngine } from '../src/streams/testing/streams-process.ts';
 import { lines } from './streams-input.ts';
 import { bundleOurEngine, type Store, StreamsInstance } from './streams-instance.ts';
 import { type Comparison, comparisonTable, type Plan, rate, takeTurns } from './turns.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { EntryType } from 'node:perf_hooks';
 import type { Page } from 'playwright-core';
-import { createSiteServer } from '../src/server/site-server.ts';
+import { createSiteServer } from '../src/package/server/site-server.ts';
 import { launchChromiumProfile } from '../src/testing/browser/chromium.ts';
 import { projectRoot } from '../src/testing/project-root.ts';
 import { BenchError } from './bench-error.ts';

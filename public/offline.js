@@ -16,7 +16,7 @@ self.addEventListener('message', (event) => {
   if (typeof name === 'string') event.waitUntil(removeDisk(name).catch(() => undefined));
 });
 
-/** Removes the disk of a tab that is being closed. See src/runtime/disk/disk-leftovers.ts. */
+/** Removes the disk of a tab that is being closed. See src/lab/runtime/disk/disk-leftovers.ts. */
 async function removeDisk(name) {
   const all = await (await navigator.storage.getDirectory()).getDirectoryHandle('brokerlab-disks');
   await navigator.locks.request(`${all.name}/${name}`, () => all.removeEntry(name, { recursive: true }));

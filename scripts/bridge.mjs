@@ -2,4 +2,4 @@
 import { bundledNode, installIfNeeded, run } from './lib.mjs';
 
 installIfNeeded();
-run(bundledNode(), ['src/bin/brokerlab.ts', 'bridge', ...process.argv.slice(2)]);
+run(bundledNode(), ['src/package/bin/brokerlab.ts', 'bridge', ...process.argv.slice(2)]);

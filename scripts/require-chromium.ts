@@ -1,6 +1,6 @@
 // Fails with advice if there is no Chromium.
 import { chromium } from 'playwright-core';
-import { findChromium } from '../src/integration/find-chromium.ts';
+import { findChromium } from '../src/package/integration/find-chromium.ts';
 import { fail } from './lib.mjs';
 
 const found = findChromium(chromium);

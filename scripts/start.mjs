@@ -35,4 +35,4 @@ if (0 < unknown.length)
 installIfNeeded();
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();
-run(bundledNode(), [serverFlag, 'src/bin/serve.ts', ...process.argv.slice(2)]);
+run(bundledNode(), [serverFlag, 'src/package/bin/serve.ts', ...process.argv.slice(2)]);

@@ -30,7 +30,7 @@ const suites = {
   drills: { needs: [], inBackground: 'scripts/lessons/drills-check.ts' },
   platform: {
     needs: ['programs', 'site'],
-    run: () => script('src/testing/conformance/platform-check.ts'),
+    run: () => script('src/package/testing/platform/platform-check.ts'),
   },
   interop: withJars(() => vitest('interop', 'interop-alone')),
   install: inChromium(() => vitest('install')),

@@ -7,12 +7,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readBuiltSite } from '../../src/server/built-site.ts';
-import { openClassroom } from '../../src/server/class/classroom.ts';
-import { createSiteServer } from '../../src/server/site-server.ts';
+import { openClassroom } from '../../src/class/server/classroom.ts';
+import { lessonIds, readLesson } from '../../src/lab/testing/lesson-files.ts';
+import { readBuiltSite } from '../../src/package/server/built-site.ts';
+import { createSiteServer } from '../../src/package/server/site-server.ts';
 import { launchChromium } from '../../src/testing/browser/chromium.ts';
 import { launchFirefox } from '../../src/testing/browser/firefox.ts';
-import { lessonIds, readLesson } from '../../src/testing/lab/lesson-files.ts';
 import { buildSandboxesIfNeeded, buildSiteIfNeeded } from '../lib.mjs';
 
 buildSandboxesIfNeeded();

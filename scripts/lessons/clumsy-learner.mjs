@@ -2,7 +2,7 @@
 // then finishes the step with the page's buttons.
 import { createHash } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
-import { untilLabIsSaved } from '../../src/testing/lab/saved-lab.ts';
+import { untilLabIsSaved } from '../../src/lab/testing/saved-lab.ts';
 import { press, terminalOf, untilPrompt } from './lesson-reader.mjs';
 
 /** A command that takes longer is left running, or is interrupted by the next one. */

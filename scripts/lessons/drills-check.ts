@@ -1,8 +1,8 @@
 // `npm run drills:check`: proves two seeds of each drill in virtual time.
 // `-- quota retention` takes these faults, `-- 4711` takes a seed, and `-- --from 5000` looks for other seeds.
 import { parseArgs } from 'node:util';
-import { faultIdOf, faultIds, findSeed, parseSeed } from '../../src/drills/seed.ts';
-import { proveRepair, proveShortcut } from '../../src/testing/drills/prove-drill.ts';
+import { faultIdOf, faultIds, findSeed, parseSeed } from '../../src/course/drills/seed.ts';
+import { proveRepair, proveShortcut } from '../../src/course/drills/testing/prove-drill.ts';
 import { onAllCores, serveJobs } from '../all-cores.ts';
 
 interface Outcome {

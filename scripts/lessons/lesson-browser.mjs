@@ -1,8 +1,9 @@
 // The browsers of `lessons:check`.
+
+import { startStandIn } from '../../src/lab/testing/web-container/stand-in.ts';
 import { launchChromiumProfile } from '../../src/testing/browser/chromium.ts';
 import { launchFirefox } from '../../src/testing/browser/firefox.ts';
 import { launchWebKit } from '../../src/testing/browser/webkit.ts';
-import { startStandIn } from '../../src/testing/web-container/stand-in.ts';
 
 /**
  * Starts the browser that the flags name. All have Playwright's `newContext` and `close`.

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parse } from 'yaml';
-import { terminalId } from '../../src/course/panes.ts';
-import { toSolutionCommand } from '../../src/course/solution.ts';
+import { terminalId } from '../../src/course/model/panes.ts';
+import { toSolutionCommand } from '../../src/course/model/solution.ts';
 import { pressInStep } from '../../src/testing/browser/step-buttons.ts';
 import { root } from '../lib.mjs';
 

@@ -12,9 +12,9 @@
 // `--small` reads in a window of 1093 × 520, which is a small laptop at 125 %.
 // `--jobs=N` checks N lessons side by side. Only one of them writes at full speed.
 
-import { proveStep } from '../../src/integration/prove-step.ts';
-import { findLabFile } from '../../src/integration/prove-ways.ts';
-import { createSiteServer } from '../../src/server/site-server.ts';
+import { proveStep } from '../../src/package/integration/prove-step.ts';
+import { findLabFile } from '../../src/package/integration/prove-ways.ts';
+import { createSiteServer } from '../../src/package/server/site-server.ts';
 import { problemsOf } from '../../src/testing/browser/axe-problems.ts';
 import { saveEvidence, startTrace } from '../../src/testing/browser/evidence.ts';
 import { doWithInterruptions, terminalEnds } from '../../src/testing/browser/interrupted-lesson.ts';

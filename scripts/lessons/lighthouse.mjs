@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { createSiteServer } from '../../src/server/site-server.ts';
+import { createSiteServer } from '../../src/package/server/site-server.ts';
 import { chromiumPath } from '../../src/testing/browser/chromium.ts';
 import { buildSandboxesIfNeeded, buildSiteIfNeeded, root } from '../lib.mjs';
 

@@ -1,7 +1,7 @@
 // `npm run screenshots` takes the README's pictures of a running lab, in light and dark.
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { createSiteServer } from '../../src/server/site-server.ts';
+import { createSiteServer } from '../../src/package/server/site-server.ts';
 import { launchChromium } from '../../src/testing/browser/chromium.ts';
 import { buildSandboxesIfNeeded, buildSiteIfNeeded, root } from '../lib.mjs';
 

@@ -4,7 +4,7 @@ import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { createTar } from 'nanotar';
-import { buildPage } from '../../src/integration/efak-page.ts';
+import { buildPage } from '../../src/package/integration/efak-page.ts';
 import { root } from '../lib.mjs';
 
 const sandboxes = join(root, 'sandboxes');

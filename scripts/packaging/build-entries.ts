@@ -4,14 +4,14 @@ import { join, resolve } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import ts from 'typescript';
 import { z } from 'zod';
-import { labFileSchema } from '../../src/course/lesson.ts';
+import { labFileSchema } from '../../src/course/model/lesson.ts';
 import {
   buildWithLicences,
   bundle,
   compactOutput,
   requireBanner,
-} from '../../src/integration/bundle.ts';
-import { licencesFile } from '../../src/integration/licences.ts';
+} from '../../src/package/integration/bundle.ts';
+import { licencesFile } from '../../src/package/integration/licences.ts';
 import { root } from '../lib.mjs';
 import { prebuildSite } from './prebuild-site.ts';
 
@@ -57,7 +57,7 @@ writeJson('package.json', {
 async function buildCommonJs(): Promise<void> {
   await build({
     ...forNode,
-    entryPoints: libraries.map((name) => `src/bin/${name}.ts`),
+    entryPoints: libraries.map((name) => `src/package/bin/${name}.ts`),
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     supported: { 'dynamic-import': false },
@@ -71,7 +71,7 @@ async function buildCommonJs(): Promise<void> {
 async function buildIntegration(): Promise<void> {
   const options: BuildOptions = {
     ...forNode,
-    entryPoints: ['src/integration/astro.ts'],
+    entryPoints: ['src/package/integration/astro.ts'],
     format: 'esm',
     outExtension: { '.js': '.mjs' },
     external: peers,
@@ -82,7 +82,7 @@ async function buildIntegration(): Promise<void> {
   // Every Node that runs Astro can require an ES module.
   write('astro.cjs', "module.exports = require('./astro.mjs').default;");
   // Astro's own types need `skipLibCheck`, so these name only the shape of an integration.
-  const declaration = `import type { CourseOptions } from './types/course/course-config.js';
+  const declaration = `import type { CourseOptions } from './types/course/model/course-config.js';
 declare function brokerlab(options: CourseOptions): { name: string; hooks: Record<string, (options: unknown) => void> };`;
   write('astro.d.mts', `${declaration}\nexport default brokerlab;`);
   write('astro.d.cts', `${declaration}\nexport = brokerlab;`);
@@ -94,7 +94,10 @@ function emitTypes(): void {
     readJson('tsconfig.base.json').compilerOptions,
     root,
   );
-  const files = [...libraries.map((name) => `bin/${name}.ts`), 'course/course-config.ts'];
+  const files = [
+    ...libraries.map((name) => `package/bin/${name}.ts`),
+    'course/model/course-config.ts',
+  ];
   const declarations = new Map<string, string>();
   ts.createProgram(
     files.map((file) => join(root, 'src', file)),
@@ -123,6 +126,6 @@ function emitTypes(): void {
   writeJson('types/package.json', { type: 'commonjs' });
   for (const name of libraries) {
     for (const end of ['mts', 'cts'])
-      write(`${name}.d.${end}`, `export * from './types/bin/${name}.js';`);
+      write(`${name}.d.${end}`, `export * from './types/package/bin/${name}.js';`);
   }
 }

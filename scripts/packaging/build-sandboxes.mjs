@@ -2,11 +2,11 @@
 // `brokerlab/streams`. They run on plain Node 20.
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { bundle, bundleAlone } from '../../src/integration/bundle.ts';
-import { buildContainerFiles } from '../../src/integration/container-files.ts';
-import { packJq } from '../../src/integration/jq-archive.ts';
-import { packProjectLibrary } from '../../src/integration/project-library.ts';
-import { packageVersion } from '../../src/server/package-root.ts';
+import { bundle, bundleAlone } from '../../src/package/integration/bundle.ts';
+import { buildContainerFiles } from '../../src/package/integration/container-files.ts';
+import { packJq } from '../../src/package/integration/jq-archive.ts';
+import { packProjectLibrary } from '../../src/package/integration/project-library.ts';
+import { packageVersion } from '../../src/package/server/package-root.ts';
 import { root } from '../lib.mjs';
 import { buildEfakPage, packEfak } from './build-efak.mjs';
 import { buildLabTypes } from './lab-types.mjs';

@@ -2,7 +2,7 @@
 // same system without npm and without internet. It contains Node.
 import { chmodSync, copyFileSync, cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { bundleEntries } from '../../src/integration/bundle.ts';
+import { bundleEntries } from '../../src/package/integration/bundle.ts';
 import {
   buildSandboxesIfNeeded,
   buildSiteIfNeeded,
@@ -16,7 +16,7 @@ buildSiteIfNeeded();
 const folder = join(root, 'build', 'classroom');
 rmSync(folder, { recursive: true, force: true });
 // The server looks for the site beside NOTICE.
-await bundleEntries(join(folder, 'server'), { serve: 'src/bin/serve.ts' });
+await bundleEntries(join(folder, 'server'), { serve: 'src/package/bin/serve.ts' });
 cpSync(join(root, 'dist'), join(folder, 'dist'), { recursive: true });
 for (const name of ['LICENSE', 'NOTICE']) copyFileSync(join(root, name), join(folder, name));
 copyFileSync(join(root, 'docs', 'CLASSROOM.md'), join(folder, 'README.md'));

@@ -19,7 +19,12 @@ const options = {
 const program = "import 'brokerlab/streams'; import 'kafkajs';";
 
 const cached = 'build/lab-types.json';
-const inputs = ['src/streams', 'src/base', 'src/bin/streams.ts', 'scripts/packaging/lab-types.mjs'];
+const inputs = [
+  'src/streams',
+  'src/base',
+  'src/package/bin/streams.ts',
+  'scripts/packaging/lab-types.mjs',
+];
 
 /** Collects the types if their sources have changed. */
 export function buildLabTypes() {
@@ -43,7 +48,7 @@ function labTypes() {
 
 /** The declarations of the engine, with their comments: the editor shows them on hovering. */
 function engineTypes() {
-  const entry = join(root, 'src/bin/streams.ts');
+  const entry = join(root, 'src/package/bin/streams.ts');
   const emitOptions = {
     ...options,
     declaration: true,
@@ -55,7 +60,7 @@ function engineTypes() {
   const files = new Map();
   const source = ts.createProgram([entry], emitOptions);
   source.emit(undefined, (path, text) => files.set(path, text));
-  const exports = { './streams': { types: './bin/streams.d.ts' } };
+  const exports = { './streams': { types: './package/bin/streams.d.ts' } };
   files.set(`${engine}package.json`, JSON.stringify({ name: 'brokerlab', exports }));
   return files;
 }

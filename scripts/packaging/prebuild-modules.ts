@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { assert } from '../../src/base/assert.ts';
-import { readBuiltWorkers } from '../../src/integration/built-workers.ts';
-import { licencesFile } from '../../src/integration/licences.ts';
+import { readBuiltWorkers } from '../../src/package/integration/built-workers.ts';
+import { licencesFile } from '../../src/package/integration/licences.ts';
 import { root } from '../lib.mjs';
 
 /** `server` is the code that renders pages during a course's build. */

@@ -4,8 +4,8 @@ import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:f
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { assert } from '../../src/base/assert.ts';
-import { builtAsset } from '../../src/integration/built-asset.ts';
-import { prebuiltSite } from '../../src/integration/site-code.ts';
+import { builtAsset } from '../../src/package/integration/built-asset.ts';
+import { prebuiltSite } from '../../src/package/integration/site-code.ts';
 import { root } from '../lib.mjs';
 import { bundleSide, type Side } from './prebuild-modules.ts';
 
@@ -14,7 +14,7 @@ type Entries = Record<Side, Record<string, string>>;
 
 export async function prebuildSite(): Promise<void> {
   const entries: Entries = {
-    client: { 'checks-api': join(root, 'src/bin/checks.ts') },
+    client: { 'checks-api': join(root, 'src/package/bin/checks.ts') },
     server: {},
   };
   for (const path of globSync(['**/*.astro', 'pages/**/*.ts'], { cwd: sourceSite }).sort())

@@ -6,16 +6,19 @@ import { once } from 'node:events';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { freePort } from '../../src/host/nodejs/free-port.ts';
-import { localClientPorts } from '../../src/testing/local-node.ts';
+import { freePort } from '../../src/base/host/nodejs/free-port.ts';
 import {
   type OperatedCluster,
   OperatorSession,
-} from '../../src/testing/migration/operator-session.ts';
-import { phaseSettings, type Settings } from '../../src/testing/migration/phase-settings.ts';
+} from '../../src/kafka/broker/testing/migration/operator-session.ts';
+import {
+  phaseSettings,
+  type Settings,
+} from '../../src/kafka/broker/testing/migration/phase-settings.ts';
+import { ZooKeeperClient } from '../../src/kafka/zookeeper/client/zookeeper-client.ts';
+import { localClientPorts } from '../../src/testing/local-node.ts';
 import { findApacheKafka } from '../../src/testing/processes/apache-kafka.ts';
 import { projectRoot } from '../../src/testing/project-root.ts';
-import { ZooKeeperClient } from '../../src/zookeeper/client/zookeeper-client.ts';
 
 interface JavaProcess {
   readonly child: ChildProcess;
@@ -26,7 +29,7 @@ interface JavaProcess {
 const kafka = findApacheKafka({ fetch: true });
 if ('reason' in kafka) throw new TypeError(kafka.reason);
 
-const fixture = join(projectRoot, 'src/broker/migration/testdata/kafka-3.8.0-migration.txt');
+const fixture = join(projectRoot, 'src/kafka/broker/migration/testdata/kafka-3.8.0-migration.txt');
 const home = join(projectRoot, '.cache/migration-recording');
 const classPath = [home, join(projectRoot, '.cache/apache-kafka-3.8.0/libs/*')].join(delimiter);
 const host = '127.0.0.1';

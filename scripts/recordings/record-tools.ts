@@ -1,16 +1,19 @@
-// Records the output of Apache Kafka 3.8.0's tools as a fixture for src/cli. The commands are the
+// Records the output of Apache Kafka 3.8.0's tools as a fixture for src/kafka/tools. The commands are the
 // `$` lines of the fixture itself. To add one, write its line and run this script. The output then
 // follows the line.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { JavaTools } from '../../src/kafka/tools/testing/java-tools.ts';
+import {
+  formatCommand,
+  readRecordedSession,
+} from '../../src/kafka/tools/testing/recorded-session.ts';
 import { findApacheKafka } from '../../src/testing/processes/apache-kafka.ts';
 import { apacheKafkaLauncher, BrokerProcess } from '../../src/testing/processes/broker-process.ts';
 import { projectRoot } from '../../src/testing/project-root.ts';
-import { JavaTools } from '../../src/testing/tools/java-tools.ts';
-import { formatCommand, readRecordedSession } from '../../src/testing/tools/recorded-session.ts';
 
-const testdata = join(projectRoot, 'src', 'cli', 'testdata');
+const testdata = join(projectRoot, 'src/kafka/tools/testdata');
 const fixture = join(testdata, 'session-3.8.0.txt');
 const kafka = findApacheKafka({ fetch: true });
 if ('reason' in kafka) throw new TypeError(kafka.reason);

@@ -1,6 +1,6 @@
 // `npm run vectors -- FILE…` checks our codec with messages that the real Kafka has serialized.
 import { readFileSync } from 'node:fs';
-import { checkVectorLine, loadSchemas } from '../../src/testing/wire/message-vectors.ts';
+import { checkVectorLine, loadSchemas } from '../../src/kafka/protocol/testing/message-vectors.ts';
 
 const FAILURES_SHOWN = 20;
 

@@ -2,16 +2,19 @@
 // our broker and to Apache Kafka 3.8.0, and prints the differences that the manual does not list.
 // `--scene` repeats one scene of a run. `--home` names the `sandboxes/kafka` of another build.
 import { parseArgs } from 'node:util';
+import {
+  compare,
+  formatDifference,
+} from '../../src/kafka/broker/testing/requests/generated/compare.ts';
+import { processNode } from '../../src/kafka/broker/testing/requests/generated/nodes.ts';
+import { planScenes } from '../../src/kafka/broker/testing/requests/generated/plan.ts';
+import { play } from '../../src/kafka/broker/testing/requests/generated/play.ts';
 import { findApacheKafka } from '../../src/testing/processes/apache-kafka.ts';
 import {
   apacheKafkaLauncher,
   brokerlabIn,
   kafkaHome,
 } from '../../src/testing/processes/broker-process.ts';
-import { compare, formatDifference } from '../../src/testing/requests/generated/compare.ts';
-import { processNode } from '../../src/testing/requests/generated/nodes.ts';
-import { planScenes } from '../../src/testing/requests/generated/plan.ts';
-import { play } from '../../src/testing/requests/generated/play.ts';
 
 const { values } = parseArgs({
   options: {

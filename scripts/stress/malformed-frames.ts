@@ -1,6 +1,6 @@
 // `npm run fuzz:frames [-- FRAMES SEED LISTENER]` sends malformed and truncated frames to a node's
 // broker or controller listener. The default is 100,000 frames to the broker listener.
-import { sendMalformedFrames } from '../../src/testing/wire/malformed-frames.ts';
+import { sendMalformedFrames } from '../../src/kafka/protocol/testing/malformed-frames.ts';
 
 const frames = Number(process.argv[2] ?? 100_000);
 const seed = Number(process.argv[3] ?? 1);

@@ -1,9 +1,9 @@
-// `npm run kafka:secured [-- 2.8 | 3.8]`: starts a cluster of src/testing/companies/, for trying clients by hand.
+// `npm run kafka:secured [-- 2.8 | 3.8]`: starts a cluster of src/kafka/testing/companies/, for trying clients by hand.
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { untilStopped } from '../../src/server/commands/command.ts';
-import { startSecuredCluster } from '../../src/testing/companies/secured-cluster.ts';
-import { startZooKeeperCluster } from '../../src/testing/companies/zookeeper-cluster.ts';
+import { startSecuredCluster } from '../../src/kafka/testing/companies/secured-cluster.ts';
+import { startZooKeeperCluster } from '../../src/kafka/testing/companies/zookeeper-cluster.ts';
+import { untilStopped } from '../../src/package/commands/command.ts';
 import {
   findApacheKafka,
   findApacheKafka2,

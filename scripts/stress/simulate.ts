@@ -4,9 +4,9 @@
 // `--mutants`, it breaks one rule of the nodes at a time and looks for the first of 1,000 seeds
 // that finds this.
 import { parseArgs } from 'node:util';
-import { mutants, simulateMutant } from '../../src/testing/simulator/mutants.ts';
-import { simulate } from '../../src/testing/simulator/simulate.ts';
-import { report, type Scenario, scenarios } from '../../src/testing/simulator/simulation.ts';
+import { mutants, simulateMutant } from '../../src/kafka/testing/simulator/mutants.ts';
+import { simulate } from '../../src/kafka/testing/simulator/simulate.ts';
+import { report, type Scenario, scenarios } from '../../src/kafka/testing/simulator/simulation.ts';
 import { onAllCores, serveJobs } from '../all-cores.ts';
 
 /** A seed for a worker to simulate. */

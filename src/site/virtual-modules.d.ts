@@ -1,7 +1,7 @@
 // Made by integration/course-modules.ts.
 
 declare module 'virtual:brokerlab/course' {
-  export const course: import('../course/course-config.ts').CourseConfig;
+  export const course: import('../course/model/course-config.ts').CourseConfig;
   export const languages: readonly string[];
   /** The pages that the surrounding site has itself, such as `/en`. */
   export const takenPaths: readonly string[];

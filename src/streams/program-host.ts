@@ -2,7 +2,7 @@ import type { Disposable } from '../base/disposable.ts';
 import { formatLogTime } from '../base/log-time.ts';
 import type { Logger, LogLevel } from '../base/logger.ts';
 import { stackText } from '../base/stack-text.ts';
-import type { ClientPorts } from '../client/connection/client-ports.ts';
+import type { ClientPorts } from '../kafka/client/connection/client-ports.ts';
 import type { StreamsHost } from './tasks/streams-host.ts';
 
 /**

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { recordedTopologies } from '../testing/streams/recorded-topologies.ts';
 import { Headers } from './records/headers.ts';
 import { Serdes } from './records/serdes.ts';
 import { internalTopicsOf } from './tasks/internal-topics.ts';
@@ -8,6 +7,7 @@ import { readStreamsSettings } from './tasks/streams-config.ts';
 import { TopologyPlan } from './tasks/task-plan.ts';
 import { TestRecord } from './test-driver/test-record.ts';
 import { TopologyTestDriver } from './test-driver/topology-test-driver.ts';
+import { recordedTopologies } from './testing/recorded-topologies.ts';
 import { Topology } from './topology/topology.ts';
 
 type Shown = readonly [string | null, string | null, number | null, ...string[]];

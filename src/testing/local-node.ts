@@ -1,9 +1,9 @@
-import { NodeChannel } from '../broker/metadata/channel/node-channel.ts';
-import type { ClientPorts } from '../client/connection/client-ports.ts';
-import { nodeClock } from '../host/nodejs/node-clock.ts';
-import { NodeNetwork } from '../host/nodejs/node-network.ts';
-import { NodeRandom } from '../host/nodejs/node-random.ts';
-import { nodeScheduler } from '../host/nodejs/node-scheduler.ts';
+import { nodeClock } from '../base/host/nodejs/node-clock.ts';
+import { NodeNetwork } from '../base/host/nodejs/node-network.ts';
+import { NodeRandom } from '../base/host/nodejs/node-random.ts';
+import { nodeScheduler } from '../base/host/nodejs/node-scheduler.ts';
+import { NodeChannel } from '../kafka/broker/metadata/channel/node-channel.ts';
+import type { ClientPorts } from '../kafka/client/connection/client-ports.ts';
 
 /** Returns the ports for one of our clients in this process. */
 export function localClientPorts(): ClientPorts {

@@ -1,4 +1,4 @@
-import { SeededRandom } from '../host/virtual/seeded-random.ts';
+import { SeededRandom } from '../base/host/virtual/seeded-random.ts';
 
 /** The seed of the property tests and the kill tests. `TEST_SEED` chooses another. */
 export const testSeed = Number(process.env['TEST_SEED'] || 1);

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { BrowserScheduler } from '../../base/host/browser/browser-scheduler.ts';
 import {
   type BridgeMessage,
   bridgeUrl,
@@ -6,9 +7,8 @@ import {
   type Refusal,
   readCode,
   refusals,
-} from '../../classroom/bridge/computer-protocol.ts';
-import { BrowserScheduler } from '../../host/browser/browser-scheduler.ts';
-import { joinWebSocket } from '../../runtime/join-web-socket.ts';
+} from '../../lab/runtime/computer-protocol.ts';
+import { joinWebSocket } from '../../lab/runtime/join-web-socket.ts';
 import type { RunningLab } from '../lab/running-lab.ts';
 import { readPairing, storePairing } from './stored-pairing.ts';
 

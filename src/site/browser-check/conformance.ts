@@ -1,4 +1,4 @@
-import type { Sandbox, SandboxProcess, SandboxProvider } from '../../runtime/provider.ts';
+import type { Sandbox, SandboxProcess, SandboxProvider } from '../../lab/runtime/provider.ts';
 import { execIn } from '../lab/exec.ts';
 import { forgetSlot } from '../work/lab-slot.ts';
 

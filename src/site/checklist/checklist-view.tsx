@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import type { Finding } from '../../course/check.ts';
-import type { Step } from '../../course/lesson.ts';
+import type { Finding } from '../../course/model/check.ts';
+import type { Step } from '../../course/model/lesson.ts';
 import { fill } from '../../ui/translate.ts';
 import { readPairing } from '../bridge/stored-pairing.ts';
 import type { LessonTexts } from '../i18n/lesson-en.ts';

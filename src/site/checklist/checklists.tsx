@@ -1,5 +1,5 @@
 import { render } from 'preact';
-import type { Step } from '../../course/lesson.ts';
+import type { Step } from '../../course/model/lesson.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { stepTexts } from '../i18n/step-texts.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';

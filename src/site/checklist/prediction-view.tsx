@@ -1,5 +1,9 @@
 import { Fragment, render } from 'preact';
-import { formatMeasured, type Prediction, type PredictionState } from '../../course/prediction.ts';
+import {
+  formatMeasured,
+  type Prediction,
+  type PredictionState,
+} from '../../course/model/prediction.ts';
 import type { LessonTexts } from '../i18n/lesson-en.ts';
 import { InlineCode } from './inline-code.tsx';
 

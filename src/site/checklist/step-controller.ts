@@ -1,9 +1,9 @@
-import type { CheckOptions, CheckResult, Finding } from '../../course/check.ts';
-import type { Step } from '../../course/lesson.ts';
-import { withPassedStep } from '../../course/progress.ts';
+import type { CheckOptions, CheckResult, Finding } from '../../course/model/check.ts';
+import type { Step } from '../../course/model/lesson.ts';
+import { withPassedStep } from '../../course/model/progress.ts';
 import { fill } from '../../ui/translate.ts';
-import { readClassItem } from '../classroom/class-token.ts';
-import { pointCost } from '../classroom/point-cost.ts';
+import { readClassItem } from '../class/class-token.ts';
+import { pointCost } from '../class/point-cost.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import type { LessonTexts } from '../i18n/lesson-en.ts';
 import type { StepTexts } from '../i18n/step-texts.ts';

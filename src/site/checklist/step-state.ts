@@ -1,4 +1,4 @@
-import type { Finding } from '../../course/check.ts';
+import type { Finding } from '../../course/model/check.ts';
 
 /** What the checklist of one step shows. */
 export interface StepState {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { languages, lessonIds, readLesson } from '../../testing/lab/lesson-files.ts';
+import { languages, lessonIds, readLesson } from '../../lab/testing/lesson-files.ts';
 import { DrawingError, parseDrawing } from './parse-drawing.ts';
 
 test('a text becomes columns of boxes with rows of cells', () => {

@@ -1,4 +1,4 @@
-import { seedMax } from '../../drills/seed.ts';
+import { seedMax } from '../../course/drills/seed.ts';
 import { fill } from '../../ui/translate.ts';
 import { InlineCode } from '../checklist/inline-code.tsx';
 import { Command } from './command-view.tsx';

@@ -1,4 +1,4 @@
-import { appMachine } from '../../drills/places.ts';
+import { appMachine } from '../../course/drills/places.ts';
 import { fill } from '../../ui/translate.ts';
 import { labWanted } from '../islands/page-signals.ts';
 import type { DrillTexts } from './drill-texts.ts';

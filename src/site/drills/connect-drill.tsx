@@ -1,6 +1,6 @@
 import { render } from 'preact';
-import { appMachine } from '../../drills/places.ts';
-import { faultIds } from '../../drills/seed.ts';
+import { appMachine } from '../../course/drills/places.ts';
+import { faultIds } from '../../course/drills/seed.ts';
 import { fill } from '../../ui/translate.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';

@@ -1,4 +1,4 @@
-import type { FaultId } from '../../drills/seed.ts';
+import type { FaultId } from '../../course/drills/seed.ts';
 
 /** The places in these texts are the names of the scene, `machine`, and the `values` of the fault. */
 export interface Debrief {

@@ -1,5 +1,5 @@
-import type { Drill } from '../../drills/drill.ts';
-import type { FaultId } from '../../drills/seed.ts';
+import type { Drill } from '../../course/drills/drill.ts';
+import type { FaultId } from '../../course/drills/seed.ts';
 import { fill } from '../../ui/translate.ts';
 import { InlineCode } from '../checklist/inline-code.tsx';
 import { textsIn } from '../i18n/course-texts.ts';

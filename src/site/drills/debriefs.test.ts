@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { drillOf } from '../../drills/drill.ts';
-import { faultIds, findSeed } from '../../drills/seed.ts';
+import { drillOf } from '../../course/drills/drill.ts';
+import { faultIds, findSeed } from '../../course/drills/seed.ts';
 import { fill, textsIn } from '../../ui/translate.ts';
 import { debriefsEn } from './debrief-en.ts';
 import { debriefsZh } from './debrief-zh.ts';

@@ -1,8 +1,13 @@
-import type { Check, Step } from '../../course/lesson.ts';
-import { awaitRecovery, conditions, type Drill, drillExecutables } from '../../drills/drill.ts';
-import { appMachine, internalServers, machines } from '../../drills/places.ts';
-import { startCommands } from '../../drills/system.ts';
-import { programFile } from '../../runtime/kernel/executable.ts';
+import {
+  awaitRecovery,
+  conditions,
+  type Drill,
+  drillExecutables,
+} from '../../course/drills/drill.ts';
+import { appMachine, internalServers, machines } from '../../course/drills/places.ts';
+import { startCommands } from '../../course/drills/system.ts';
+import type { Check, Step } from '../../course/model/lesson.ts';
+import { programFile } from '../../lab/runtime/kernel/executable.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
 import type { DrillTexts } from './drill-texts.ts';
 

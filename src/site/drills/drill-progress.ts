@@ -1,5 +1,5 @@
-import { withPassedStep } from '../../course/progress.ts';
-import { type FaultId, faultIdOf, faultIds, parseSeed, seedMax } from '../../drills/seed.ts';
+import { type FaultId, faultIdOf, faultIds, parseSeed, seedMax } from '../../course/drills/seed.ts';
+import { withPassedStep } from '../../course/model/progress.ts';
 import { drillSolved } from '../islands/page-signals.ts';
 import { storageName } from '../site-url.ts';
 import { changeProgress, readProgress } from '../work/progress-store.ts';

@@ -1,5 +1,5 @@
-import type { Drill } from '../../drills/drill.ts';
-import { journalPath, machineOf } from '../../drills/places.ts';
+import type { Drill } from '../../course/drills/drill.ts';
+import { journalPath, machineOf } from '../../course/drills/places.ts';
 import type { DrillTexts } from './drill-texts.ts';
 
 /** Returns the values for the places in a drill's texts. */

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { appMachine, journalPath, ledgerPath } from '../../drills/places.ts';
-import { parseRecords } from '../../drills/programs/business-record.ts';
-import type { Scene } from '../../drills/scene.ts';
+import { appMachine, journalPath, ledgerPath } from '../../course/drills/places.ts';
+import { parseRecords } from '../../course/drills/programs/business-record.ts';
+import type { Scene } from '../../course/drills/scene.ts';
 import { fill } from '../../ui/translate.ts';
 import { pageLab } from '../playground/page-lab.ts';
 import type { DrillTexts } from './drill-texts.ts';

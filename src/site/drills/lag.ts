@@ -1,4 +1,4 @@
-import { type BusinessRecord, identityOf } from '../../drills/programs/business-record.ts';
+import { type BusinessRecord, identityOf } from '../../course/drills/programs/business-record.ts';
 
 /**
  * Returns how many records were accepted and not yet processed at each of the times. Unlike a

@@ -4,9 +4,9 @@ import {
   showLog,
   showNextRecord,
   tool,
-} from '../../drills/faults/fault.ts';
-import { configPath } from '../../drills/places.ts';
-import type { Scene } from '../../drills/scene.ts';
+} from '../../course/drills/faults/fault.ts';
+import { configPath } from '../../course/drills/places.ts';
+import type { Scene } from '../../course/drills/scene.ts';
 import type { DrillTexts } from './drill-texts.ts';
 
 export interface ChecklistItem {

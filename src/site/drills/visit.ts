@@ -1,5 +1,5 @@
-import { type Drill, drillOf } from '../../drills/drill.ts';
-import { parseSeed } from '../../drills/seed.ts';
+import { type Drill, drillOf } from '../../course/drills/drill.ts';
+import { parseSeed } from '../../course/drills/seed.ts';
 import { randomSeed, readNextSeed } from './drill-progress.ts';
 
 /** What the address of this page asks for. */

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { problemsInBothSchemes, problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
-import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 /** axe looks at the pages and at the lab in all its states, in light and dark. */
 const lesson = '/en/01-performance/01-first-run/';

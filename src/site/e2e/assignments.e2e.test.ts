@@ -1,15 +1,15 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { writeHandInFile } from '../../classroom/work/hand-in-file.ts';
-import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import {
   ClassPages,
   click,
   downloaded,
   expectInView,
   launchClassBrowser,
-} from '../../testing/classroom/class-pages.ts';
-import { lesson } from '../../testing/classroom/test-classroom.ts';
+} from '../../class/testing/class-pages.ts';
+import { lesson } from '../../class/testing/test-classroom.ts';
+import { writeHandInFile } from '../../class/work/hand-in-file.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 let browser: Browser;
 

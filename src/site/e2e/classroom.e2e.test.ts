@@ -2,15 +2,15 @@ import { strFromU8, unzipSync } from 'fflate';
 import { readXlsx } from 'hucre/xlsx';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { pressInStep } from '../../testing/browser/step-buttons.ts';
 import {
   ClassPages,
   click,
   downloaded,
   expectInView,
   launchClassBrowser,
-} from '../../testing/classroom/class-pages.ts';
-import { lesson } from '../../testing/classroom/test-classroom.ts';
+} from '../../class/testing/class-pages.ts';
+import { lesson } from '../../class/testing/test-classroom.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 let browser: Browser;
 
@@ -90,7 +90,7 @@ test('a roster, work without the server, a shared computer and a new address end
   }
   await instructor
     .getByLabel('Excel or CSV')
-    .setInputFiles(`${import.meta.dirname}/../../classroom/roster/testdata/openpyxl.xlsx`);
+    .setInputFiles(`${import.meta.dirname}/../../class/roster/testdata/openpyxl.xlsx`);
   await click(instructor, 'Import (2)');
   await instructor.getByRole('rowheader', { name: '周杰' }).waitFor();
   const [, li, zhou] = (await readXlsx(await downloaded(instructor, 'Codes as xlsx'))).sheets[0]!

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';
-import { freePort } from '../../host/nodejs/free-port.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 

@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createSiteServer } from '../../server/site-server.ts';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
+import { createSiteServer } from '../../package/server/site-server.ts';
 import { launchChromiumProfile } from '../../testing/browser/chromium.ts';
 import { skipPrefetch } from '../../testing/browser/skip-prefetch.ts';
-import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 const kafka = '--bootstrap-server worker1:9092';
 const perfTest = (records) =>

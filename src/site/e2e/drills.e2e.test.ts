@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { drillOf } from '../../drills/drill.ts';
-import { faultIdOf, findSeed } from '../../drills/seed.ts';
+import { drillOf } from '../../course/drills/drill.ts';
+import { faultIdOf, findSeed } from '../../course/drills/seed.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 

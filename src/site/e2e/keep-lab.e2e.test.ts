@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
-import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 /**
  * The cluster survives a reload, a switch of the language, a visit to another page and a closed

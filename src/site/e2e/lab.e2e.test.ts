@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { type OpenPage, openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
-import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 const lesson = '/en/01-performance/01-first-run/';
 /** The maximum size of all that a page loads until the first broker responds. */

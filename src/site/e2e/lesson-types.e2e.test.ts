@@ -3,9 +3,9 @@ import { basename, dirname, join } from 'node:path';
 import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { toSolutionCommand } from '../../course/solution.ts';
-import { lessonIds, readLesson } from '../../testing/lab/lesson-files.ts';
-import { VirtualShellHost } from '../../testing/lab/virtual-shell-host.ts';
+import { toSolutionCommand } from '../../course/model/solution.ts';
+import { lessonIds, readLesson } from '../../lab/testing/lesson-files.ts';
+import { VirtualShellHost } from '../../lab/testing/virtual-shell-host.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 
 /** Checks the lessons' programs with the types that the build gives to the editor. */

@@ -5,16 +5,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ownCertificate } from '../../server/certificate.ts';
-import { createSiteServer } from '../../server/site-server.ts';
 import {
   click,
   expectInView,
   launchClassBrowser,
   openComputer,
-} from '../../testing/classroom/class-pages.ts';
-import { hasLtiPlatform, startLtiPlatform } from '../../testing/classroom/lti-platform.ts';
-import { ServedClass } from '../../testing/classroom/served-class.ts';
+} from '../../class/testing/class-pages.ts';
+import { hasLtiPlatform, startLtiPlatform } from '../../class/testing/lti-platform.ts';
+import { ServedClass } from '../../class/testing/served-class.ts';
+import { ownCertificate } from '../../package/server/certificate.ts';
+import { createSiteServer } from '../../package/server/site-server.ts';
 
 let browser: Browser;
 

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { startKafka } from '../../server/kafka/start-kafka.ts';
+import { startKafka } from '../../kafka/embedded/start-kafka.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 
 /** A downloaded project, on this machine's Node. */

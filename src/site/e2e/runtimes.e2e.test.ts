@@ -1,7 +1,7 @@
 import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
+import { startStandIn } from '../../lab/testing/web-container/stand-in.ts';
 import { openSite } from '../../testing/browser/open-site.ts';
-import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
-import { startStandIn } from '../../testing/web-container/stand-in.ts';
 
 const lesson = '/zh/00-start/01-first-message/';
 const site = await openSite();

@@ -5,14 +5,14 @@ import { strFromU8, unzipSync } from 'fflate';
 import { readXlsx } from 'hucre/xlsx';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { openHost, openStaticHost } from '../../testing/browser/static-host.ts';
 import {
   downloaded,
   expectInView,
   launchClassBrowser,
   openComputer,
-} from '../../testing/classroom/class-pages.ts';
-import { type ServerProcess, startServerProcess } from '../../testing/classroom/server-process.ts';
+} from '../../class/testing/class-pages.ts';
+import { type ServerProcess, startServerProcess } from '../../class/testing/server-process.ts';
+import { openHost, openStaticHost } from '../../testing/browser/static-host.ts';
 
 const lesson = '04-streams/08-beyond';
 const program = '/home/learner/export/Export.ts';
@@ -84,7 +84,7 @@ async function setUp(owner: Page): Promise<readonly unknown[]> {
   await press(owner, 'Roster');
   await owner
     .getByLabel('Excel or CSV')
-    .setInputFiles(`${import.meta.dirname}/../../classroom/roster/testdata/openpyxl.xlsx`);
+    .setInputFiles(`${import.meta.dirname}/../../class/roster/testdata/openpyxl.xlsx`);
   await press(owner, 'Import (2)');
   await owner.getByRole('rowheader', { name: '周杰' }).waitFor();
   const { rows } = (await readXlsx(await downloaded(owner, 'Codes as xlsx'))).sheets[0]!;

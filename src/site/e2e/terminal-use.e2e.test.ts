@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
-import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 /** The terminals with mouse and keyboard, at 1366 × 650 on plain http. */
 let site: SiteUnderTest;

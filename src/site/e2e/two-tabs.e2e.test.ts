@@ -1,10 +1,10 @@
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { SeededRandom } from '../../host/virtual/seeded-random.ts';
+import { SeededRandom } from '../../base/host/virtual/seeded-random.ts';
+import { ClassPages, click } from '../../class/testing/class-pages.ts';
+import { lesson } from '../../class/testing/test-classroom.ts';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
-import { ClassPages, click } from '../../testing/classroom/class-pages.ts';
-import { lesson } from '../../testing/classroom/test-classroom.ts';
-import { untilLabIsSaved } from '../../testing/lab/saved-lab.ts';
 
 let browser: Browser;
 

@@ -1,5 +1,5 @@
 import { languages } from 'virtual:brokerlab/course';
-import type { Language } from '../../course/course-config.ts';
+import type { Language } from '../../course/model/course-config.ts';
 
 interface LanguagePath {
   readonly params: { readonly lang: Language };

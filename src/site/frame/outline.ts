@@ -1,5 +1,5 @@
-import type { FormerSteps } from '../../course/former-steps.ts';
-import { passedSteps } from '../../course/progress.ts';
+import type { FormerSteps } from '../../course/model/former-steps.ts';
+import { passedSteps } from '../../course/model/progress.ts';
 import { type LessonVersion, readProgress } from '../work/progress-store.ts';
 import { readPageData } from './page-data.ts';
 

@@ -1,7 +1,7 @@
-import { ltiTexts } from '../../classroom/platforms/lti-texts.ts';
-import { deliveryTexts } from '../../monitor/web/texts/delivery-texts.ts';
-import { efakTexts } from '../../monitor/web/texts/efak-texts.ts';
-import { errorTexts } from '../../monitor/web/texts/error-texts.ts';
+import { ltiTexts } from '../../class/platforms/lti-texts.ts';
+import { deliveryTexts } from '../../efak/web/texts/delivery-texts.ts';
+import { efakTexts } from '../../efak/web/texts/efak-texts.ts';
+import { errorTexts } from '../../efak/web/texts/error-texts.ts';
 import type { Catalogue } from '../../ui/translate.ts';
 import { bridgeTexts } from '../bridge/bridge-texts.ts';
 import { debriefTexts } from '../drills/debrief-texts.ts';

@@ -1,4 +1,4 @@
-import { findingWords } from '../../course/check-texts.ts';
+import { findingWords } from '../../course/model/check-texts.ts';
 
 export const en = {
   skipToText: 'Skip to the text',

@@ -1,4 +1,4 @@
-import type { Language } from '../../course/course-config.ts';
+import type { Language } from '../../course/model/course-config.ts';
 import { textsIn } from './course-texts.ts';
 import type { LessonTexts } from './lesson-en.ts';
 import { lessonTexts } from './lesson-texts.ts';

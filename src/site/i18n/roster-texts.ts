@@ -1,4 +1,4 @@
-import { rosterProblems } from '../../classroom/roster/roster-error.ts';
+import { rosterProblems } from '../../class/roster/roster-error.ts';
 
 /** Texts for importing a roster or submission files. They are a part of the instructor's catalogue. */
 export const rosterEn = {

@@ -1,4 +1,4 @@
-import { reportWords } from '../../course/check-texts.ts';
+import { reportWords } from '../../course/model/check-texts.ts';
 import { type Catalogue, named } from '../../ui/translate.ts';
 
 /** The texts of a step's checklist, beside those in `lesson-en.ts`. They are loaded with the checklist. */

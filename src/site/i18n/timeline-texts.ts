@@ -1,4 +1,4 @@
-import { sentences } from '../../runtime/timeline/sentences.ts';
+import { sentences } from '../../lab/runtime/timeline/sentences.ts';
 import { type Catalogue, named } from '../../ui/translate.ts';
 
 const en = {

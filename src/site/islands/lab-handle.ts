@@ -1,8 +1,8 @@
 import type { Signal } from '../../base/program.ts';
-import type { Advice } from '../../course/advice.ts';
-import type { CheckOptions, CheckResult, ExecResult } from '../../course/check.ts';
-import { currentStepId } from '../../course/former-steps.ts';
-import type { LinkOptions } from '../../runtime/provider.ts';
+import type { Advice } from '../../course/model/advice.ts';
+import type { CheckOptions, CheckResult, ExecResult } from '../../course/model/check.ts';
+import { currentStepId } from '../../course/model/former-steps.ts';
+import type { LinkOptions } from '../../lab/runtime/provider.ts';
 import type {
   EditHow,
   LabPicture,

@@ -1,6 +1,6 @@
 // What the parts of a page tell each other. They load at different times and do not import each other.
-import type { CheckResult } from '../../course/check.ts';
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { CheckResult } from '../../course/model/check.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 
 /** It travels as a DOM event of its name, so a course's own scripts can listen too. */
 class PageSignal<Value = void> {

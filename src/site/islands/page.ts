@@ -1,5 +1,5 @@
-import { removeEndedDisks } from '../../runtime/disk/disk-leftovers.ts';
-import { readClassToken } from '../classroom/class-token.ts';
+import { removeEndedDisks } from '../../lab/runtime/disk/disk-leftovers.ts';
+import { readClassToken } from '../class/class-token.ts';
 import { connectSiteBar } from '../frame/site-bar.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { storeItem } from '../work/stored-item.ts';
@@ -38,4 +38,4 @@ if (!root.matches('[data-framed], [data-embedded]')) keepForOffline();
 if (root.hasAttribute('data-embedded')) void import('../embed/follow-host.ts');
 watchForUpdate();
 removeEndedDisks();
-if (readClassToken() !== undefined && !isConfined()) void import('../classroom/learner.ts');
+if (readClassToken() !== undefined && !isConfined()) void import('../class/learner.ts');

@@ -3,7 +3,7 @@ import {
   measureRuns,
   type Prediction,
   type PredictionState,
-} from '../../course/prediction.ts';
+} from '../../course/model/prediction.ts';
 import { storageName } from '../site-url.ts';
 import { readJsonItem, storeItem } from '../work/stored-item.ts';
 import type { LessonContext } from './lesson-context.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { runsToCsv } from '../../course/perf/runs-csv.ts';
-import { parsePerfOutput } from '../../course/perf-run.ts';
+import { runsToCsv } from '../../course/model/perf/runs-csv.ts';
+import { parsePerfOutput } from '../../course/model/perf-run.ts';
 import { en } from '../i18n/lesson-en.ts';
 import { zh } from '../i18n/lesson-zh.ts';
 import { runTableHtml } from './run-chart-html.ts';

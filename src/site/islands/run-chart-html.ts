@@ -1,5 +1,5 @@
-import type { PerfRun, ProducerRun } from '../../course/perf-run.ts';
-import { runLabels } from '../../course/perf-settings.ts';
+import type { PerfRun, ProducerRun } from '../../course/model/perf-run.ts';
+import { runLabels } from '../../course/model/perf-settings.ts';
 import type { LessonTexts } from '../i18n/lesson-en.ts';
 import { escapeHtml } from '../lessons/inline-code.ts';
 

@@ -1,5 +1,5 @@
-import { runsToCsv } from '../../course/perf/runs-csv.ts';
-import type { PerfRun } from '../../course/perf-run.ts';
+import { runsToCsv } from '../../course/model/perf/runs-csv.ts';
+import type { PerfRun } from '../../course/model/perf-run.ts';
 import { copyText } from './copy-text.ts';
 import type { LessonContext } from './lesson-context.ts';
 import { runsChanged } from './page-signals.ts';

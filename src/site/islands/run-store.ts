@@ -1,5 +1,5 @@
-import type { ChartedRun } from '../../course/perf/charted-run.ts';
-import type { PerfRun } from '../../course/perf-run.ts';
+import type { ChartedRun } from '../../course/model/perf/charted-run.ts';
+import type { PerfRun } from '../../course/model/perf-run.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { storageName } from '../site-url.ts';
 import { readJsonItem } from '../work/stored-item.ts';

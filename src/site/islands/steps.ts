@@ -1,4 +1,4 @@
-import { passedSteps } from '../../course/progress.ts';
+import { passedSteps } from '../../course/model/progress.ts';
 import type { Checklists } from '../checklist/checklists.tsx';
 import { placePopups } from '../checklist/folding.ts';
 import { readProgress } from '../work/progress-store.ts';

@@ -1,4 +1,4 @@
-import { terminalId } from '../../course/panes.ts';
+import { terminalId } from '../../course/model/panes.ts';
 
 /** Returns the id of the terminal in which a `lab-command` runs. */
 export function terminalOf({ dataset }: HTMLElement): string {

@@ -1,5 +1,5 @@
 import type { Disposable } from '../../base/disposable.ts';
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import type { LessonContext } from './lesson-context.ts';
 import { labBooted } from './page-signals.ts';
 

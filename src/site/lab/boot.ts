@@ -5,7 +5,7 @@ import {
   type Sandbox,
   type SandboxProvider,
   SandboxUnavailableError,
-} from '../../runtime/provider.ts';
+} from '../../lab/runtime/provider.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { chosenRuntime, type Runtime } from './runtime-choice.ts';
 
@@ -33,8 +33,9 @@ export async function bootSandbox(wish: Runtime, wanted: BootOptions): Promise<S
 }
 
 export async function loadProvider(kind: Runtime): Promise<SandboxProvider> {
-  if (kind === 'in-tab') return (await import('../../runtime/in-tab-provider.ts')).inTabProvider;
-  const { webContainerProvider } = await import('../../runtime/web-container-provider.ts');
+  if (kind === 'in-tab')
+    return (await import('../../lab/runtime/in-tab-provider.ts')).inTabProvider;
+  const { webContainerProvider } = await import('../../lab/runtime/web-container-provider.ts');
   return webContainerProvider(course.webContainerApiKey);
 }
 

@@ -1,7 +1,7 @@
-import type { LabSettings } from '../../course/lesson.ts';
-import { archiveFile } from '../../runtime/archives.ts';
-import { homeFolder } from '../../runtime/lab-paths.ts';
-import type { BootOptions } from '../../runtime/provider.ts';
+import type { LabSettings } from '../../course/model/lesson.ts';
+import { archiveFile } from '../../lab/runtime/archives.ts';
+import { homeFolder } from '../../lab/runtime/lab-paths.ts';
+import type { BootOptions } from '../../lab/runtime/provider.ts';
 
 const addresses = import.meta.glob<string>('../../../sandboxes/*.tgz', {
   query: '?url',

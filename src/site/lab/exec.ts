@@ -1,5 +1,5 @@
-import type { ExecResult } from '../../course/check.ts';
-import type { Sandbox, SpawnOptions } from '../../runtime/provider.ts';
+import type { ExecResult } from '../../course/model/check.ts';
+import type { Sandbox, SpawnOptions } from '../../lab/runtime/provider.ts';
 import { afterActiveTime } from './active-time.ts';
 import type { ExecOptions } from './steps/steps-lab.ts';
 

@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 
 /** Returns true while a perf test runs on any machine. */
 export async function isMeasuring(sandbox: Sandbox): Promise<boolean> {

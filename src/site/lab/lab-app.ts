@@ -1,6 +1,6 @@
-import type { ExecResult } from '../../course/check.ts';
-import { type LessonProgress, passedSteps } from '../../course/progress.ts';
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { ExecResult } from '../../course/model/check.ts';
+import { type LessonProgress, passedSteps } from '../../course/model/progress.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import { fill } from '../../ui/translate.ts';
 import { readPairing } from '../bridge/stored-pairing.ts';
 import { textsIn } from '../i18n/course-texts.ts';
@@ -9,7 +9,7 @@ import type { LessonContext } from '../islands/lesson-context.ts';
 import { labBooted, ticksReplaced } from '../islands/page-signals.ts';
 import { connectKeyboard, panelElement, setStatus, showDiskUse } from './lab-panel.ts';
 import '../styles/workbench.css';
-import { toSolutionCommand } from '../../course/solution.ts';
+import { toSolutionCommand } from '../../course/model/solution.ts';
 import { chooseSlot, type LabSlot } from '../work/lab-slot.ts';
 import { loadProvider } from './boot.ts';
 import type { Editor } from './editor/editor.ts';

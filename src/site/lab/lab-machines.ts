@@ -1,7 +1,7 @@
-import { emptyProgress, type LessonProgress } from '../../course/progress.ts';
-import type { BootOptions, Sandbox } from '../../runtime/provider.ts';
+import { emptyProgress, type LessonProgress } from '../../course/model/progress.ts';
+import type { BootOptions, Sandbox } from '../../lab/runtime/provider.ts';
 import { fill } from '../../ui/translate.ts';
-import { classEnvironment, classGateway } from '../classroom/class-gateway.ts';
+import { classEnvironment, classGateway } from '../class/class-gateway.ts';
 import { bootStepIn, bootTexts } from '../i18n/boot-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';

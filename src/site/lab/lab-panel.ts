@@ -1,5 +1,5 @@
 // What the lab's panel shows around its panes: the status, the notes, the disk's use and the keys of a phone.
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import type { LessonTexts } from '../i18n/lesson-en.ts';
 import type { Terminals } from './terminal/terminals.ts';
 

@@ -1,7 +1,7 @@
 import { packages } from 'virtual:brokerlab/packages';
 import { assert } from '../../base/assert.ts';
-import { packagesPath } from '../../runtime/node-modules.ts';
-import type { BootOptions } from '../../runtime/provider.ts';
+import { packagesPath } from '../../lab/runtime/node-modules.ts';
+import type { BootOptions } from '../../lab/runtime/provider.ts';
 
 /** Puts a lesson's npm packages on every machine. */
 export async function withPackages(

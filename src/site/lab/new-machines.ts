@@ -1,5 +1,5 @@
-import type { SavedFiles } from '../../course/progress.ts';
-import type { BootOptions } from '../../runtime/provider.ts';
+import type { SavedFiles } from '../../course/model/progress.ts';
+import type { BootOptions } from '../../lab/runtime/provider.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
 import { toOverlay } from './keeping/restore.ts';
 

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import type { ChartedRun } from '../../course/perf/charted-run.ts';
-import type { PerfSample } from '../../course/perf/perf-sample.ts';
-import { RunRecording } from '../../course/perf/run-recording.ts';
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { ChartedRun } from '../../course/model/perf/charted-run.ts';
+import type { PerfSample } from '../../course/model/perf/perf-sample.ts';
+import { RunRecording } from '../../course/model/perf/run-recording.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import { addRuns } from '../islands/run-store.ts';
 
 /** The perf tests that are running in the page's lab. */

@@ -1,5 +1,5 @@
-import type { ExecResult } from '../../course/check.ts';
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { ExecResult } from '../../course/model/check.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import type { LabSteps } from './steps/lab-steps.ts';
 import type { ExecOptions } from './steps/steps-lab.ts';
 import type { TerminalPicture } from './terminal/terminal-picture.ts';

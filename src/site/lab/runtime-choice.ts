@@ -1,5 +1,5 @@
-import type { SandboxProvider } from '../../runtime/provider.ts';
-import { readClassToken } from '../classroom/class-token.ts';
+import type { SandboxProvider } from '../../lab/runtime/provider.ts';
+import { readClassToken } from '../class/class-token.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { readItem, storeItem } from '../work/stored-item.ts';
 

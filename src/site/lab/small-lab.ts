@@ -1,5 +1,5 @@
-import { inTabProvider } from '../../runtime/in-tab-provider.ts';
-import type { SandboxProcess } from '../../runtime/provider.ts';
+import { inTabProvider } from '../../lab/runtime/in-tab-provider.ts';
+import type { SandboxProcess } from '../../lab/runtime/provider.ts';
 import { execIn } from './exec.ts';
 import { endWithPage } from './keeping/end-with-page.ts';
 import { producerCommand, readerCommand, smallLabTopic } from './small-lab-commands.ts';

@@ -1,6 +1,6 @@
-import type { Language } from '../../course/course-config.ts';
-import type { LabSettings } from '../../course/lesson.ts';
-import type { LessonFiles } from '../../course/lesson-files.ts';
+import type { Language } from '../../course/model/course-config.ts';
+import type { LabSettings } from '../../course/model/lesson.ts';
+import type { LessonFiles } from '../../course/model/lesson-files.ts';
 
 /** Where a lesson's files are. */
 export interface LessonSource {

@@ -2,9 +2,9 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import type { LabFile } from '../../course/lesson.ts';
-import type { LessonFile } from '../../course/lesson-files.ts';
-import { unknownName } from '../../course/schema-mistake.ts';
+import type { LabFile } from '../../course/model/lesson.ts';
+import type { LessonFile } from '../../course/model/lesson-files.ts';
+import { unknownName } from '../../course/model/schema-mistake.ts';
 import { AuthorError } from './author-error.ts';
 import type { LessonData, LessonSource } from './lesson-page.ts';
 

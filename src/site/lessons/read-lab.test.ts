@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { languages, lessonIds } from '../../testing/lab/lesson-files.ts';
+import { languages, lessonIds } from '../../lab/testing/lesson-files.ts';
 import { readLab, readWords } from './read-lab.ts';
 
 const id = '01-basics/01-first-topic';

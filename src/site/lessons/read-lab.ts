@@ -7,10 +7,10 @@ import {
   labFileSchema,
   lessonWordsSchema,
   WordsError,
-} from '../../course/lesson.ts';
-import { paneProblem } from '../../course/panes.ts';
-import { type KeyPath, type Mistake, unknownName } from '../../course/schema-mistake.ts';
-import { archives } from '../../runtime/archives.ts';
+} from '../../course/model/lesson.ts';
+import { paneProblem } from '../../course/model/panes.ts';
+import { type KeyPath, type Mistake, unknownName } from '../../course/model/schema-mistake.ts';
+import { archives } from '../../lab/runtime/archives.ts';
 import { AuthorError } from './author-error.ts';
 import { mistakesInText } from './check-text.ts';
 import type { LessonSource } from './lesson-page.ts';

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { languages } from '../../testing/lab/lesson-files.ts';
+import { languages } from '../../lab/testing/lesson-files.ts';
 import { transcriptTexts } from '../i18n/transcript-texts.ts';
 import { readTranscript } from './read-transcript.ts';
 import { translateEvent } from './transcript-events.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Language } from '../../course/course-config.ts';
+import type { Language } from '../../course/model/course-config.ts';
 import { AuthorError } from './author-error.ts';
 
 const nameForm = /^[a-z0-9-]+$/;

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
-import { UserProject } from '../../testing/project/user-project.ts';
+import { UserProject } from '../../package/testing/user-project.ts';
 import { YamlFile } from './read-yaml.ts';
 
 test.each([

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { type Document, isMap, isNode, isSeq, LineCounter, parseDocument } from 'yaml';
 import type { z } from 'zod';
 import { decodeTextFile } from '../../base/text-file.ts';
-import { type KeyPath, mistakeIn } from '../../course/schema-mistake.ts';
+import { type KeyPath, mistakeIn } from '../../course/model/schema-mistake.ts';
 import { AuthorError } from './author-error.ts';
 
 /** An author's YAML, JSON or MDX front matter. Every mistake is an AuthorError with file and line. */

@@ -1,5 +1,5 @@
-import { unknownName } from '../../course/schema-mistake.ts';
-import type { RecordedRun } from '../../runtime/timeline/recorded-run.ts';
+import { unknownName } from '../../course/model/schema-mistake.ts';
+import type { RecordedRun } from '../../lab/runtime/timeline/recorded-run.ts';
 import { AuthorError } from './author-error.ts';
 import runs from './recorded-runs.json' with { type: 'json' };
 

@@ -1,4 +1,4 @@
-import type { SolutionCommand } from '../../course/solution.ts';
+import type { SolutionCommand } from '../../course/model/solution.ts';
 
 /**
  * Formats a solution for readers. With several machines, a comment names the machine of the

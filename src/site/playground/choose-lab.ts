@@ -1,4 +1,4 @@
-import { efakArchive } from '../../runtime/archives.ts';
+import { efakArchive } from '../../lab/runtime/archives.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
 import { confinePage } from './confinement.ts';
 import { efakScript } from './setups.ts';

@@ -1,7 +1,7 @@
-import { efakArchive } from '../../runtime/archives.ts';
-import { kafkaHomeFiles } from '../../runtime/kafka-home.ts';
-import { configFolder, homeFolder } from '../../runtime/lab-paths.ts';
-import type { Sandbox } from '../../runtime/provider.ts';
+import { efakArchive } from '../../lab/runtime/archives.ts';
+import { kafkaHomeFiles } from '../../lab/runtime/kafka-home.ts';
+import { configFolder, homeFolder } from '../../lab/runtime/lab-paths.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
 import { pathsBelow } from '../transfer/folder-paths.ts';
 import { linkLimits, type SharedFile } from './share-link.ts';

@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
 import { labBooted, labWanted } from '../islands/page-signals.ts';
 

@@ -1,7 +1,7 @@
 import { packageRoot } from 'virtual:brokerlab/lessons';
-import type { Language } from '../../course/course-config.ts';
-import { joinLab, labFileSchema, lessonWordsSchema } from '../../course/lesson.ts';
-import { efakArchive } from '../../runtime/archives.ts';
+import type { Language } from '../../course/model/course-config.ts';
+import { joinLab, labFileSchema, lessonWordsSchema } from '../../course/model/lesson.ts';
+import { efakArchive } from '../../lab/runtime/archives.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { readFiles } from '../lessons/read-files.ts';
 import type { LessonWithData } from '../lessons/read-lessons.ts';

@@ -1,6 +1,6 @@
-import type { SavedFiles } from '../../course/progress.ts';
-import { efakArchive } from '../../runtime/archives.ts';
-import { configFolder, homeFolder } from '../../runtime/lab-paths.ts';
+import type { SavedFiles } from '../../course/model/progress.ts';
+import { efakArchive } from '../../lab/runtime/archives.ts';
+import { configFolder, homeFolder } from '../../lab/runtime/lab-paths.ts';
 import { efakScript, machinesOf, type SetupName } from './setups.ts';
 
 /** What a setup adds to fresh machines. */

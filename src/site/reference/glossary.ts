@@ -1,5 +1,5 @@
 import { glossaries } from 'virtual:brokerlab/reference';
-import type { Language } from '../../course/course-config.ts';
+import type { Language } from '../../course/model/course-config.ts';
 import type { GlossaryEntry } from './reference.ts';
 
 /** Returns the terms in alphabetical order. A term without a translation is in English. */

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Language } from '../../course/course-config.ts';
-import { unknownName } from '../../course/schema-mistake.ts';
+import type { Language } from '../../course/model/course-config.ts';
+import { unknownName } from '../../course/model/schema-mistake.ts';
 import type { LessonSource } from '../lessons/lesson-page.ts';
 import { YamlFile } from '../lessons/read-yaml.ts';
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { settings, tools } from 'virtual:brokerlab/reference';
-import type { Language } from '../../course/course-config.ts';
+import type { Language } from '../../course/model/course-config.ts';
 import { drillTexts } from '../drills/drill-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { siteTextsIn } from '../i18n/page-texts.ts';

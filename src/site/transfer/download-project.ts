@@ -1,7 +1,7 @@
 import { versions } from 'virtual:brokerlab/packages';
 import { zipSync } from 'fflate';
 import libraryUrl from '../../../sandboxes/project/libs/brokerlab.tgz?url';
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import { fill } from '../../ui/translate.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';

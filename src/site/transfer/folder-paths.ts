@@ -1,4 +1,4 @@
-import type { SandboxFiles } from '../../runtime/provider.ts';
+import type { SandboxFiles } from '../../lab/runtime/provider.ts';
 
 /** Yields the paths of the files below a folder. Leaves out hidden names and installed packages. */
 export async function* pathsBelow(

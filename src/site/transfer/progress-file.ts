@@ -1,6 +1,10 @@
 import { z } from 'zod';
-import { readCheckedBlob, readCheckedFile, writeCheckedFile } from '../../course/checked-file.ts';
-import type { LessonProgress } from '../../course/progress.ts';
+import {
+  readCheckedBlob,
+  readCheckedFile,
+  writeCheckedFile,
+} from '../../course/model/checked-file.ts';
+import type { LessonProgress } from '../../course/model/progress.ts';
 
 /** The work on one lesson, as a file carries it. */
 export type LessonWork = Pick<LessonProgress, 'passedAtMs' | 'files'> & {

@@ -1,5 +1,5 @@
 import { strFromU8, strToU8 } from 'fflate';
-import type { ProjectSettings } from '../../course/project-settings.ts';
+import type { ProjectSettings } from '../../course/model/project-settings.ts';
 import { fill } from '../../ui/translate.ts';
 
 /** By the path inside the project. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openShellLab } from '../../testing/lab/shell-lab.ts';
+import { openShellLab } from '../../lab/testing/shell-lab.ts';
 import { readTopics } from './read-topics.ts';
 
 const broker = {

@@ -1,5 +1,5 @@
-import type { ProjectSettings } from '../../course/project-settings.ts';
-import type { Sandbox } from '../../runtime/provider.ts';
+import type { ProjectSettings } from '../../course/model/project-settings.ts';
+import type { Sandbox } from '../../lab/runtime/provider.ts';
 import { execIn } from '../lab/exec.ts';
 
 /** Without `nc`, the tool would wait until the timeout if no broker runs. */

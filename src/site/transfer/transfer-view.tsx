@@ -84,7 +84,7 @@ async function exportFile(): Promise<string> {
 
 async function importFile(file: File): Promise<Outcome> {
   const { progressFileMibMax: size, readProgressFile } = await loadFormat();
-  const { CheckedFileError } = await import('../../course/checked-file.ts');
+  const { CheckedFileError } = await import('../../course/model/checked-file.ts');
   try {
     const { work, renamed, unknown } = await importWork(await readProgressFile(file));
     const lines = [fill(text.imported, countWork(work))];

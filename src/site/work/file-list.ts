@@ -1,4 +1,4 @@
-import type { SavedFiles } from '../../course/progress.ts';
+import type { SavedFiles } from '../../course/model/progress.ts';
 
 /** A lesson's files by `<machine><path>`, such as `worker1/home/learner/a.ts`. */
 export type FileList = Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-import type { SavedFiles } from '../../course/progress.ts';
+import type { SavedFiles } from '../../course/model/progress.ts';
 import { storageName } from '../site-url.ts';
 import { slotsOfOtherTabs } from './open-slots.ts';
 import { flushProgress } from './progress-store.ts';

@@ -1,4 +1,4 @@
-import { IndexedLabStore, type ListedLab } from '../../runtime/indexed-lab-store.ts';
+import { IndexedLabStore, type ListedLab } from '../../lab/runtime/indexed-lab-store.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { isOfThisCourse, storageName } from '../site-url.ts';
 import { clearSaves } from './drafts.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { jsonBytes } from '../../classroom/work/work-limits.ts';
-import { fitFiles } from '../classroom/work/fit-files.ts';
+import { jsonBytes } from '../../class/work/work-limits.ts';
+import { fitFiles } from '../class/work/fit-files.ts';
 import { type FileList, filesOf } from './file-list.ts';
 import { hashesOf, mergeFiles, withTaken } from './merge-files.ts';
 

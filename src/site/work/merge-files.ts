@@ -1,4 +1,4 @@
-import { checksumOf } from '../../course/checksum.ts';
+import { checksumOf } from '../../course/model/checksum.ts';
 import { type FileList, filesOf, listOf } from './file-list.ts';
 import { freePath } from './free-path.ts';
 import type { StoredProgress } from './progress-store.ts';

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { withPassedStep } from '../../course/progress.ts';
-import { IndexedLabStore } from '../../runtime/indexed-lab-store.ts';
+import { withPassedStep } from '../../course/model/progress.ts';
+import { IndexedLabStore } from '../../lab/runtime/indexed-lab-store.ts';
 import { changeProgress, flushProgress, readProgress } from './progress-store.ts';
 
 afterEach(() => vi.unstubAllGlobals());

@@ -1,5 +1,5 @@
-import { emptyProgress, joinProgress, type LessonProgress } from '../../course/progress.ts';
-import { IndexedDatabase, type Table } from '../../runtime/indexed-database.ts';
+import { emptyProgress, joinProgress, type LessonProgress } from '../../course/model/progress.ts';
+import { IndexedDatabase, type Table } from '../../lab/runtime/indexed-database.ts';
 import { progressChanged, progressForgotten } from '../islands/page-signals.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { storageName } from '../site-url.ts';

@@ -1,5 +1,5 @@
-import { removeEndedDisks } from '../../runtime/disk/disk-leftovers.ts';
-import type { ListedLab } from '../../runtime/indexed-lab-store.ts';
+import { removeEndedDisks } from '../../lab/runtime/disk/disk-leftovers.ts';
+import type { ListedLab } from '../../lab/runtime/indexed-lab-store.ts';
 import { isOfThisCourse, storageName } from '../site-url.ts';
 import { readAllDrafts } from './drafts.ts';
 import { type FileList, listOf } from './file-list.ts';

@@ -1,13 +1,4 @@
 import { describe, expect, expectTypeOf, test, vi } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import {
-  input,
-  type Program,
-  processor,
-  TextDriver,
-  text,
-  topologyOf,
-} from '../../testing/streams/text-driver.ts';
 import {
   Consumed,
   Grouped,
@@ -19,6 +10,15 @@ import {
   Serdes,
   Stores,
 } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import {
+  input,
+  type Program,
+  processor,
+  TextDriver,
+  text,
+  topologyOf,
+} from '../testing/text-driver.ts';
 
 const json = Serdes.JSON<unknown>();
 

@@ -1,4 +1,4 @@
-import { ConfigError } from '../../client/connection/client-errors.ts';
+import { ConfigError } from '../../kafka/client/connection/client-errors.ts';
 import type { GraphNode } from './graph-node.ts';
 import type { NameProvider } from './name-provider.ts';
 import { RepartitionNode } from './repartition-node.ts';

@@ -1,12 +1,4 @@
 import { expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import {
-  input,
-  type Program,
-  TextDriver,
-  text,
-  topologyOf,
-} from '../../testing/streams/text-driver.ts';
 import {
   Consumed,
   Grouped,
@@ -24,6 +16,8 @@ import {
   Topology,
   type Windowed,
 } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, type Program, TextDriver, text, topologyOf } from '../testing/text-driver.ts';
 
 const described = (program: Program) => topologyOf(program).describe().toString();
 

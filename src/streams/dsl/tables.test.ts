@@ -1,13 +1,5 @@
 import { expect, test } from 'vitest';
 import {
-  input,
-  type Program,
-  processor,
-  TextDriver,
-  text,
-  topologyOf,
-} from '../../testing/streams/text-driver.ts';
-import {
   BufferConfig,
   Joined,
   type KeyValueStore,
@@ -19,6 +11,14 @@ import {
   TimeWindows,
   Topology,
 } from '../public-api.ts';
+import {
+  input,
+  type Program,
+  processor,
+  TextDriver,
+  text,
+  topologyOf,
+} from '../testing/text-driver.ts';
 
 const versions = () =>
   Materialized.as<string, string>(Stores.persistentVersionedKeyValueStore('versions', 10));

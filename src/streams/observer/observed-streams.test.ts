@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readTextFile, writeFileAtomically } from '../../base/file-system.ts';
+import { MemoryFileSystem } from '../../base/host/virtual/memory-file-system.ts';
 import { sleep } from '../../base/scheduler.ts';
-import { Admin } from '../../client/admin/admin.ts';
-import { Producer } from '../../client/producer/producer.ts';
-import { MemoryFileSystem } from '../../host/virtual/memory-file-system.ts';
-import { startTestCluster, type TestCluster } from '../../testing/cluster.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { Producer } from '../../kafka/client/producer/producer.ts';
+import { startTestCluster, type TestCluster } from '../../kafka/testing/cluster.ts';
 import { Materialized, Serdes, StreamsBuilder } from '../public-api.ts';
 import { type Observation, observationFolder, requestSuffix } from './observation.ts';
 import { ObservedStreams } from './observed-streams.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { readTextFile } from '../../base/file-system.ts';
-import { programs } from '../../cli/programs.ts';
-import { MemoryFileSystem } from '../../host/virtual/memory-file-system.ts';
-import { startTestCluster } from '../../testing/cluster.ts';
-import { ToolMachine } from '../../testing/tools/tool-run.ts';
+import { MemoryFileSystem } from '../../base/host/virtual/memory-file-system.ts';
+import { startTestCluster } from '../../kafka/testing/cluster.ts';
+import { programs } from '../../kafka/tools/programs.ts';
+import { ToolMachine } from '../../kafka/tools/testing/tool-run.ts';
 import { Duration, KeyValue, Serdes, StreamsBuilder, TimeWindows } from '../public-api.ts';
 import { type Observation, observationFolder } from './observation.ts';
 import { ObservedStreams } from './observed-streams.ts';

@@ -1,12 +1,12 @@
 import { shownBytes } from '../../base/shown-bytes.ts';
-import { Admin } from '../../client/admin/admin.ts';
-import type { ClientProperties } from '../../client/connection/client-config.ts';
-import type { ClientPorts } from '../../client/connection/client-ports.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import type { ClientProperties } from '../../kafka/client/connection/client-config.ts';
+import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 import {
   formatTopicPartition,
   type TopicPartition,
-} from '../../client/connection/topic-partition.ts';
-import { Consumer } from '../../client/consumer/consumer.ts';
+} from '../../kafka/client/connection/topic-partition.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import { type ObservedRecord, type ObservedTopic, shownRowsMax } from './observation.ts';
 
 const recordsPerPartition = 10;

@@ -1,6 +1,4 @@
 import { beforeAll, expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import { input, type Program, text } from '../../testing/streams/text-driver.ts';
 import {
   KeyQuery,
   Materialized,
@@ -22,6 +20,8 @@ import {
   WindowRangeQuery,
 } from '../public-api.ts';
 import type { StreamsClient } from '../tasks/kafka-streams.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, type Program, text } from '../testing/text-driver.ts';
 
 const program: Program = (b) => {
   const stream = input(b);

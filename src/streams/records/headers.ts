@@ -1,4 +1,4 @@
-import type { RecordHeader } from '../../protocol/records/record-iterator.ts';
+import type { RecordHeader } from '../../kafka/protocol/records/record-iterator.ts';
 import { copyBytes } from './byte-formats.ts';
 import { IllegalArgumentException } from './exceptions.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { SeededRandom } from '../../base/host/virtual/seeded-random.ts';
 import { randomBelow } from '../../base/random.ts';
-import { SeededRandom } from '../../host/virtual/seeded-random.ts';
 import { SortedMap } from './sorted-map.ts';
 
 test('ranges stay right while the map grows over many pages and shrinks to nothing', () => {

@@ -1,5 +1,5 @@
 import type { Scheduler } from '../../base/scheduler.ts';
-import type { Consumer } from '../../client/consumer/consumer.ts';
+import type { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import { TaskId } from '../state/task-id.ts';
 import type { StreamTask } from './stream-task.ts';
 import type { SubTopologyPlan, TopologyPlan } from './task-plan.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
+import { Consumed, KeyValue, Materialized, Record, Serdes, TimeWindows } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
 import {
   input,
   type Program,
@@ -7,8 +8,7 @@ import {
   type Row,
   TextDriver,
   text,
-} from '../../testing/streams/text-driver.ts';
-import { Consumed, KeyValue, Materialized, Record, Serdes, TimeWindows } from '../public-api.ts';
+} from '../testing/text-driver.ts';
 
 const later = async <T>(value: T): Promise<T> => value;
 const numbered = (count: number): Row[] => Array.from({ length: count }, (_, i) => ['k', `${i}`]);

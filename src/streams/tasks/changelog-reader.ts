@@ -1,15 +1,15 @@
 import type { Clock } from '../../base/clock.ts';
-import { Admin } from '../../client/admin/admin.ts';
-import { ConfigAdmin } from '../../client/admin/config-admin.ts';
-import type { ClientProperties } from '../../client/connection/client-config.ts';
-import { BrokerError } from '../../client/connection/client-errors.ts';
-import type { ClientPorts } from '../../client/connection/client-ports.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
+import type { ClientProperties } from '../../kafka/client/connection/client-config.ts';
+import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
+import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 import {
   formatTopicPartition,
   type TopicPartition,
-} from '../../client/connection/topic-partition.ts';
-import { Consumer } from '../../client/consumer/consumer.ts';
-import type { PartitionRecords } from '../../client/consumer/consumer-types.ts';
+} from '../../kafka/client/connection/topic-partition.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
+import type { PartitionRecords } from '../../kafka/client/consumer/consumer-types.ts';
 import { TaskMigratedException } from '../records/exceptions.ts';
 import type { StateRestoreListener } from './restore-listeners.ts';
 import type { SourceOffset, StreamTask } from './stream-task.ts';

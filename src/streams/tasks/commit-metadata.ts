@@ -1,6 +1,6 @@
-import { fromBase64, toBase64 } from '../../protocol/base64.ts';
-import { ByteReader } from '../../protocol/byte-reader.ts';
-import { ByteWriter, joinChunks } from '../../protocol/byte-writer.ts';
+import { fromBase64, toBase64 } from '../../kafka/protocol/base64.ts';
+import { ByteReader } from '../../kafka/protocol/byte-reader.ts';
+import { ByteWriter, joinChunks } from '../../kafka/protocol/byte-writer.ts';
 import { javaHashCode } from '../records/java-order.ts';
 
 /** The data that a task commits with each offset (Java's TopicPartitionMetadata). */

@@ -1,12 +1,4 @@
 import { expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import {
-  input,
-  type Program,
-  processor,
-  type Row,
-  text,
-} from '../../testing/streams/text-driver.ts';
 import {
   BufferConfig,
   KeyValue,
@@ -15,6 +7,8 @@ import {
   Suppressed,
   TimeWindows,
 } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, type Program, processor, type Row, text } from '../testing/text-driver.ts';
 
 test('a burst beyond the limits of the producer waits, and keeps its order', async () => {
   const kafka = await StreamsCluster.start();

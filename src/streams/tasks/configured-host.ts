@@ -1,4 +1,4 @@
-import { ConfigError } from '../../client/connection/client-errors.ts';
+import { ConfigError } from '../../kafka/client/connection/client-errors.ts';
 import type { StreamsProperties } from './streams-config.ts';
 import type { StreamsHost } from './streams-host.ts';
 

@@ -1,5 +1,5 @@
 import type { Logger } from '../../base/logger.ts';
-import type { RecordHeader } from '../../protocol/records/record-iterator.ts';
+import type { RecordHeader } from '../../kafka/protocol/records/record-iterator.ts';
 
 import type { Awaitable } from '../records/promises.ts';
 import type { TaskId } from '../state/task-id.ts';

@@ -1,4 +1,4 @@
-import type { PartitionRecords } from '../../client/consumer/consumer-types.ts';
+import type { PartitionRecords } from '../../kafka/client/consumer/consumer-types.ts';
 import type { TopologyBuilder } from '../topology/topology-builder.ts';
 import type { ChangelogPartition, StateRestoreListener } from './restore-listeners.ts';
 

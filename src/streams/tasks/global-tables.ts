@@ -1,8 +1,8 @@
 import { silentLogger } from '../../base/logger.ts';
-import { Admin } from '../../client/admin/admin.ts';
-import type { ClientProperties } from '../../client/connection/client-config.ts';
-import { Consumer } from '../../client/consumer/consumer.ts';
-import type { PartitionRecords } from '../../client/consumer/consumer-types.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import type { ClientProperties } from '../../kafka/client/connection/client-config.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
+import type { PartitionRecords } from '../../kafka/client/consumer/consumer-types.ts';
 import type { StateStore } from '../state/state-store.ts';
 import { TaskId } from '../state/task-id.ts';
 import { ThreadCache } from '../state/thread-cache.ts';

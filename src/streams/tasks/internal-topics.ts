@@ -1,4 +1,4 @@
-import type { NewTopic } from '../../client/admin/admin-types.ts';
+import type { NewTopic } from '../../kafka/client/admin/admin-types.ts';
 import { StreamsException, TopologyException } from '../records/exceptions.ts';
 import type { StateStore, StoreBuilder } from '../state/state-store.ts';
 import { type StreamsSettings, settingsWithPrefix } from './streams-config.ts';

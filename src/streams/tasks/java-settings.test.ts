@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import { input, topologyOf } from '../../testing/streams/text-driver.ts';
 import { Materialized, TimeWindows } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, topologyOf } from '../testing/text-driver.ts';
 import { Topology } from '../topology/topology.ts';
 import { internalTopicsOf } from './internal-topics.ts';
 import { readStreamsSettings } from './streams-config.ts';

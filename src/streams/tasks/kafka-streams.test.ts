@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { Admin } from '../../client/admin/admin.ts';
-import { ConfigAdmin } from '../../client/admin/config-admin.ts';
-import { TransactionAdmin } from '../../client/admin/transaction-admin.ts';
-import { Consumer } from '../../client/consumer/consumer.ts';
-import { Producer } from '../../client/producer/producer.ts';
-import { SeededRandom } from '../../host/virtual/seeded-random.ts';
-import { startTestCluster, type TestCluster } from '../../testing/cluster.ts';
+import { SeededRandom } from '../../base/host/virtual/seeded-random.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
+import { TransactionAdmin } from '../../kafka/client/admin/transaction-admin.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
+import { Producer } from '../../kafka/client/producer/producer.ts';
+import { startTestCluster, type TestCluster } from '../../kafka/testing/cluster.ts';
 import { Consumed, Materialized, Produced } from '../dsl/settings.ts';
 import { StreamsBuilder } from '../dsl/streams-builder.ts';
 import { EmitStrategy, TimeWindows } from '../dsl/windows.ts';

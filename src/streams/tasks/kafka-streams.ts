@@ -2,7 +2,7 @@ import { deferred } from '../../base/deferred.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import { randomUuid } from '../../base/random.ts';
 import { sleep } from '../../base/scheduler.ts';
-import { Admin } from '../../client/admin/admin.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
 import { IllegalStateException, ShutdownRequestedException } from '../records/exceptions.ts';
 import type { Awaitable } from '../records/promises.ts';
 import type { StateFolder } from '../state/state-database.ts';

@@ -1,9 +1,9 @@
 import { EventEmitter } from 'node:events';
 import { describe, expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import { input, type Program, processor, text } from '../../testing/streams/text-driver.ts';
 import { programHost } from '../program-host.ts';
 import { Consumed, Materialized, Serdes, Stores } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, type Program, processor, text } from '../testing/text-driver.ts';
 
 const copy: Program = (b) => input(b).to('out');
 const alert = { 'metadata.max.age.ms': 500 };

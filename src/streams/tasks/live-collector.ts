@@ -1,10 +1,14 @@
-import { BrokerError, ClientError, TimeoutError } from '../../client/connection/client-errors.ts';
-import type { ConsumerGroupMetadata } from '../../client/connection/group-coordinator-client.ts';
-import type { TopicPartition } from '../../client/connection/topic-partition.ts';
-import type { Producer } from '../../client/producer/producer.ts';
-import type { SendCallback } from '../../client/producer/producer-batch.ts';
-import type { ProducerRecord } from '../../client/producer/producer-record.ts';
-import type { RecordHeader } from '../../protocol/records/record-iterator.ts';
+import {
+  BrokerError,
+  ClientError,
+  TimeoutError,
+} from '../../kafka/client/connection/client-errors.ts';
+import type { ConsumerGroupMetadata } from '../../kafka/client/connection/group-coordinator-client.ts';
+import type { TopicPartition } from '../../kafka/client/connection/topic-partition.ts';
+import type { Producer } from '../../kafka/client/producer/producer.ts';
+import type { SendCallback } from '../../kafka/client/producer/producer-batch.ts';
+import type { ProducerRecord } from '../../kafka/client/producer/producer-record.ts';
+import type { RecordHeader } from '../../kafka/protocol/records/record-iterator.ts';
 import { StreamsException, TaskMigratedException } from '../records/exceptions.ts';
 import { isPromise } from '../records/promises.ts';
 import {

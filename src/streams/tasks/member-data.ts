@@ -1,4 +1,4 @@
-import type { MemberSubscription } from '../../client/connection/consumer-protocol-codec.ts';
+import type { MemberSubscription } from '../../kafka/client/connection/consumer-protocol-codec.ts';
 
 /** What a member tells the group's leader when it joins. */
 export interface MemberData {

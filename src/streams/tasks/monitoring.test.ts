@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import { input, type Program, TextDriver } from '../../testing/streams/text-driver.ts';
 import { Materialized, type Metric, type MetricName, Named } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, type Program, TextDriver } from '../testing/text-driver.ts';
 
 const program: Program = (b) => {
   input(b).groupByKey().count(Named.as('count'), Materialized.as('counts'));

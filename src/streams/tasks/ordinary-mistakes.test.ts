@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import { input, type Program, text } from '../../testing/streams/text-driver.ts';
 import {
   Consumed,
   Materialized,
@@ -10,6 +8,8 @@ import {
   TimeWindows,
   TopologyTestDriver,
 } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, type Program, text } from '../testing/text-driver.ts';
 
 const copy: Program = (b) => input(b).to('out');
 

@@ -1,4 +1,4 @@
-import type { TopicPartition } from '../../client/connection/topic-partition.ts';
+import type { TopicPartition } from '../../kafka/client/connection/topic-partition.ts';
 import { JavaPriorityQueue } from '../records/java-order.ts';
 import type { RawRecord, SourceQueue } from './source-queue.ts';
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
-import type { Admin } from '../../client/admin/admin.ts';
-import { formatTopicPartition } from '../../client/connection/topic-partition.ts';
+import type { Admin } from '../../kafka/client/admin/admin.ts';
+import { formatTopicPartition } from '../../kafka/client/connection/topic-partition.ts';
 import type { SourceOffset } from './stream-task.ts';
 import type { TopologyPlan } from './task-plan.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import { input } from '../../testing/streams/text-driver.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input } from '../testing/text-driver.ts';
 import { readStreamsSettings } from './streams-config.ts';
 import { globalProperties } from './thread-clients.ts';
 

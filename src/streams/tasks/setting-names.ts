@@ -3,7 +3,7 @@ import {
   clientNames,
   settingNames,
   unknownSettingWarning,
-} from '../../client/connection/setting-names.ts';
+} from '../../kafka/client/connection/setting-names.ts';
 import { isPlain, prefixes } from './thread-clients.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);

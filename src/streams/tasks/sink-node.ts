@@ -1,4 +1,4 @@
-import { partitionForKey } from '../../protocol/murmur2.ts';
+import { partitionForKey } from '../../kafka/protocol/murmur2.ts';
 import { StreamsException } from '../records/exceptions.ts';
 import { Headers } from '../records/headers.ts';
 import { type Awaitable, isPromise, refusePromise } from '../records/promises.ts';

@@ -2,9 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { sqliteStateFolder } from '../../server/streams/sqlite-state.ts';
-import { StreamsCluster } from '../../testing/streams/streams-cluster.ts';
-import { input, type Program, type Row, text } from '../../testing/streams/text-driver.ts';
+import { sqliteStateFolder } from '../nodejs/sqlite-state.ts';
 import {
   KeyQuery,
   Materialized,
@@ -13,6 +11,8 @@ import {
   StoreQueryParameters,
   type StreamsProperties,
 } from '../public-api.ts';
+import { StreamsCluster } from '../testing/streams-cluster.ts';
+import { input, type Program, type Row, text } from '../testing/text-driver.ts';
 import type { StreamsClient } from './kafka-streams.ts';
 import { assignStandbys } from './standby-assignor.ts';
 

@@ -1,9 +1,9 @@
 import { silentLogger } from '../../base/logger.ts';
 import { sleep } from '../../base/scheduler.ts';
-import type { Admin } from '../../client/admin/admin.ts';
-import { GroupAdmin } from '../../client/admin/group-admin.ts';
-import type { ClientProperties } from '../../client/connection/client-config.ts';
-import { ClientError } from '../../client/connection/client-errors.ts';
+import type { Admin } from '../../kafka/client/admin/admin.ts';
+import { GroupAdmin } from '../../kafka/client/admin/group-admin.ts';
+import type { ClientProperties } from '../../kafka/client/connection/client-config.ts';
+import { ClientError } from '../../kafka/client/connection/client-errors.ts';
 import { TaskMigratedException } from '../records/exceptions.ts';
 import type { StateFolder } from '../state/state-database.ts';
 import { TaskId } from '../state/task-id.ts';

@@ -1,5 +1,5 @@
-import type { Admin } from '../../client/admin/admin.ts';
-import { formatTopicPartition } from '../../client/connection/topic-partition.ts';
+import type { Admin } from '../../kafka/client/admin/admin.ts';
+import { formatTopicPartition } from '../../kafka/client/connection/topic-partition.ts';
 import { changelogPlaces, endOffsets } from './changelog-reader.ts';
 import type { LagInfo, StoreLags } from './lag-info.ts';
 import type { StreamTask } from './stream-task.ts';

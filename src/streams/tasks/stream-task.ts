@@ -1,4 +1,4 @@
-import type { TopicPartition } from '../../client/connection/topic-partition.ts';
+import type { TopicPartition } from '../../kafka/client/connection/topic-partition.ts';
 import { StreamsException, TaskMigratedException } from '../records/exceptions.ts';
 import { noHeaders, snapshotOf } from '../records/headers.ts';
 import { Record } from '../records/record.ts';

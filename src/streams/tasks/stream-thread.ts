@@ -1,9 +1,12 @@
-import { ClientError } from '../../client/connection/client-errors.ts';
-import type { ConsumerGroupMetadata } from '../../client/connection/group-coordinator-client.ts';
-import { type TopicPartition, withoutPartitions } from '../../client/connection/topic-partition.ts';
-import { Consumer } from '../../client/consumer/consumer.ts';
-import type { RebalanceListener } from '../../client/consumer/consumer-types.ts';
-import { Producer } from '../../client/producer/producer.ts';
+import { ClientError } from '../../kafka/client/connection/client-errors.ts';
+import type { ConsumerGroupMetadata } from '../../kafka/client/connection/group-coordinator-client.ts';
+import {
+  type TopicPartition,
+  withoutPartitions,
+} from '../../kafka/client/connection/topic-partition.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
+import type { RebalanceListener } from '../../kafka/client/consumer/consumer-types.ts';
+import { Producer } from '../../kafka/client/producer/producer.ts';
 import { StreamsException, TaskMigratedException } from '../records/exceptions.ts';
 import { ThreadCache } from '../state/thread-cache.ts';
 import { assignTasks, closeTasks } from './active-tasks.ts';

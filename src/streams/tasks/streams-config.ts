@@ -1,5 +1,5 @@
-import { ConfigError } from '../../client/connection/client-errors.ts';
-import type { TokenCallback } from '../../client/connection/client-ports.ts';
+import { ConfigError } from '../../kafka/client/connection/client-errors.ts';
+import type { TokenCallback } from '../../kafka/client/connection/client-ports.ts';
 import { StreamsException } from '../records/exceptions.ts';
 import type { AsyncSerde, Serde } from '../records/serde.ts';
 import type { StorePlace } from '../state/state-store.ts';

@@ -1,6 +1,6 @@
 import type { Disposable } from '../../base/disposable.ts';
-import type { ClientProperties } from '../../client/connection/client-config.ts';
-import type { ClientPorts } from '../../client/connection/client-ports.ts';
+import type { ClientProperties } from '../../kafka/client/connection/client-config.ts';
+import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 import type { StateFolder } from '../state/state-database.ts';
 
 /** The functions that the surrounding program provides to an application. */

@@ -1,6 +1,6 @@
-import type { TopicPartition } from '../../client/connection/topic-partition.ts';
-import type { Assignments, MemberSubscriptions } from '../../client/consumer/assignors.ts';
-import { partitionForKey } from '../../protocol/murmur2.ts';
+import type { TopicPartition } from '../../kafka/client/connection/topic-partition.ts';
+import type { Assignments, MemberSubscriptions } from '../../kafka/client/consumer/assignors.ts';
+import { partitionForKey } from '../../kafka/protocol/murmur2.ts';
 import { IllegalArgumentException, ShutdownRequestedException } from '../records/exceptions.ts';
 import { isPromise, refusePromise } from '../records/promises.ts';
 import type { Serializer } from '../records/serde.ts';

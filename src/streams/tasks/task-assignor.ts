@@ -1,14 +1,14 @@
-import { BrokerError } from '../../client/connection/client-errors.ts';
-import type { MemberSubscription } from '../../client/connection/consumer-protocol-codec.ts';
+import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
+import type { MemberSubscription } from '../../kafka/client/connection/consumer-protocol-codec.ts';
 import {
   formatTopicPartition,
   type TopicPartition,
-} from '../../client/connection/topic-partition.ts';
+} from '../../kafka/client/connection/topic-partition.ts';
 import type {
   Assignments,
   Assignor,
   MemberSubscriptions,
-} from '../../client/consumer/assignors.ts';
+} from '../../kafka/client/consumer/assignors.ts';
 import { TaskId } from '../state/task-id.ts';
 import { taskCountOf } from './internal-topics.ts';
 import { memberDataOf } from './member-data.ts';

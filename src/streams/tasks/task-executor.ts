@@ -1,5 +1,5 @@
 import { nextTurn } from '../../base/scheduler.ts';
-import type { ClientPorts } from '../../client/connection/client-ports.ts';
+import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 import type { LiveCollector } from './live-collector.ts';
 import type { StreamTask } from './stream-task.ts';
 

@@ -1,5 +1,8 @@
-import { type TopicPartition, withoutPartitions } from '../../client/connection/topic-partition.ts';
-import type { Consumer } from '../../client/consumer/consumer.ts';
+import {
+  type TopicPartition,
+  withoutPartitions,
+} from '../../kafka/client/connection/topic-partition.ts';
+import type { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import type { StreamTask } from './stream-task.ts';
 import type { TopologyPlan } from './task-plan.ts';
 

@@ -1,4 +1,4 @@
-import { isInternalTopic } from '../../protocol/internal-topics.ts';
+import { isInternalTopic } from '../../kafka/protocol/internal-topics.ts';
 import type { SourceDefinition } from '../topology/node-definitions.ts';
 import { type SubTopology, subTopologiesOf } from '../topology/sub-topologies.ts';
 import { matches, type TopologyBuilder } from '../topology/topology-builder.ts';

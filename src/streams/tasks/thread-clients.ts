@@ -1,4 +1,4 @@
-import type { ClientProperties } from '../../client/connection/client-config.ts';
+import type { ClientProperties } from '../../kafka/client/connection/client-config.ts';
 import { type StreamsSettings, transactionTimeoutDefaultMs } from './streams-config.ts';
 
 /** The configurations of a thread's clients. */

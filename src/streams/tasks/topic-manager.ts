@@ -1,7 +1,7 @@
 import type { Logger } from '../../base/logger.ts';
-import type { Admin } from '../../client/admin/admin.ts';
-import type { NewTopic } from '../../client/admin/admin-types.ts';
-import { BrokerError } from '../../client/connection/client-errors.ts';
+import type { Admin } from '../../kafka/client/admin/admin.ts';
+import type { NewTopic } from '../../kafka/client/admin/admin-types.ts';
+import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
 import { MissingSourceTopicException, StreamsException } from '../records/exceptions.ts';
 import type { TopologyBuilder } from '../topology/topology-builder.ts';
 import { internalTopicsOf } from './internal-topics.ts';

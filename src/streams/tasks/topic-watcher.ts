@@ -1,5 +1,5 @@
 import { type Scheduler, sleep } from '../../base/scheduler.ts';
-import { ClientError } from '../../client/connection/client-errors.ts';
+import { ClientError } from '../../kafka/client/connection/client-errors.ts';
 import type { PreparedTopics } from './task-plan.ts';
 import { unlessAborted } from './unless-aborted.ts';
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import type { TopicPartition } from '../../client/connection/topic-partition.ts';
+import type { TopicPartition } from '../../kafka/client/connection/topic-partition.ts';
 import type { SourceQueue } from './source-queue.ts';
 
 /**

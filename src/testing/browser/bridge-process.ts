@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
-import { freePort, isFree } from '../../host/nodejs/free-port.ts';
-import { brokersMax } from '../../server/bridge/broker-ports.ts';
+import { freePort, isFree } from '../../base/host/nodejs/free-port.ts';
+import { brokersMax } from '../../lab/bridge/broker-ports.ts';
 import { atExit } from '../processes/at-exit.ts';
 
 export interface BridgeProcess {

@@ -1,4 +1,4 @@
-import { type Evaluating, untilLabIsSaved } from '../lab/saved-lab.ts';
+import { type Evaluating, untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 
 /** A page of Playwright or of `firefox.ts`. */
 export interface LessonPage extends Evaluating {

@@ -1,6 +1,6 @@
 import type { AddressInfo } from 'node:net';
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
-import { createSiteServer } from '../../server/site-server.ts';
+import { createSiteServer } from '../../package/server/site-server.ts';
 import { launchChromium } from './chromium.ts';
 import { skipPrefetch } from './skip-prefetch.ts';
 

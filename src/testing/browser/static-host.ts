@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import sirv from 'sirv';
-import { readBuiltSite } from '../../server/built-site.ts';
+import { readBuiltSite } from '../../package/server/built-site.ts';
 
 /** A web server that is not Brokerlab's, on this machine. */
 export interface OtherHost extends Disposable {

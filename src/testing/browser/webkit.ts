@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { freePort } from '../../host/nodejs/free-port.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
 
 /**
  * Drives WebKitGTK, the engine of Safari, by WebDriver (https://www.w3.org/TR/webdriver/). Playwright needs a WebKit of

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '../../host/nodejs/free-port.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { projectRoot } from '../project-root.ts';
 import type { ApacheKafka } from './apache-kafka.ts';
 import { atExit } from './at-exit.ts';

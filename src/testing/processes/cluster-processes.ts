@@ -1,4 +1,4 @@
-import { freePort } from '../../host/nodejs/free-port.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { type BrokerLauncher, BrokerProcess, brokerlab } from './broker-process.ts';
 import { LinkProxy } from './link-proxy.ts';
 

@@ -2,8 +2,8 @@ import type { ChildProcess } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { freePort } from '../../host/nodejs/free-port.ts';
-import { findConnectJars } from '../efak/connect-jars.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
+import { findConnectJars } from '../../efak/testing/connect-jars.ts';
 import { type ApacheKafka, findApacheKafka } from './apache-kafka.ts';
 
 const kafka = findApacheKafka({ fetch: true });

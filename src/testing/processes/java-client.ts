@@ -8,7 +8,7 @@ const libs = join(projectRoot, '.cache', 'kafka-clients-4.4.0', 'libs');
 
 /** The Java client of Apache Kafka 4.4.0. */
 export interface JavaClient {
-  /** Compiles and runs a program of `src/testing/clients`. */
+  /** Compiles and runs a program of `src/kafka/testing/clients`. */
   run(program: string, args: readonly string[]): ChildProcess;
 }
 
@@ -22,7 +22,7 @@ export function findJavaClient(options: { fetch: boolean }): JavaClient | { reas
   }
   return {
     run(program, args) {
-      const source = join(projectRoot, 'src', 'testing', 'clients', `${program}.java`);
+      const source = join(projectRoot, 'src/kafka/testing/clients', `${program}.java`);
       const logLevel = '-Dorg.slf4j.simpleLogger.defaultLogLevel=error';
       return spawn('java', ['-Xmx512M', logLevel, '-cp', join(libs, '*'), source, ...args]);
     },

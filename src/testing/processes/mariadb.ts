@@ -5,8 +5,8 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePort } from '../../host/nodejs/free-port.ts';
-import type { MysqlConfig } from '../../monitor/config/database-config.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
+import type { MysqlConfig } from '../../efak/config/database-config.ts';
 
 export interface MariaDb {
   readonly config: MysqlConfig;

@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process';
+import { nodeScheduler } from '../../base/host/nodejs/node-scheduler.ts';
 import { sleep } from '../../base/scheduler.ts';
-import { Admin } from '../../client/admin/admin.ts';
-import { nodeScheduler } from '../../host/nodejs/node-scheduler.ts';
-import { eventually } from '../clients/eventually.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { eventually } from '../eventually.ts';
 import { localClientPorts } from '../local-node.ts';
 import { atExit } from '../processes/at-exit.ts';
 import type { BrokerLauncher } from '../processes/broker-process.ts';

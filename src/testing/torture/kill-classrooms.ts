@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { SavedLesson } from '../../classroom/work/saved-files.ts';
-import { freePort } from '../../host/nodejs/free-port.ts';
-import { bundleEntries } from '../../integration/bundle.ts';
-import { keepFailing, ReturningClient } from '../classroom/returning-client.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
+import { keepFailing, ReturningClient } from '../../class/testing/returning-client.ts';
+import type { SavedLesson } from '../../class/work/saved-files.ts';
+import { bundleEntries } from '../../package/integration/bundle.ts';
 import type { BrokerLauncher } from '../processes/broker-process.ts';
 import { ClusterProcesses } from '../processes/cluster-processes.ts';
 import { projectRoot } from '../project-root.ts';
@@ -105,7 +105,7 @@ export async function killClassrooms({
   kills,
   onKill = () => undefined,
 }: KillOptions): Promise<ClassroomReport> {
-  await bundleEntries(bundle, { server: 'src/testing/classroom/classroom-process.ts' });
+  await bundleEntries(bundle, { server: 'src/class/testing/classroom-process.ts' });
   const cluster = await ClusterProcesses.start(wanted);
   const ports = [await freePort(), await freePort()];
   const servers = ports.map((port) => new ServerProcess(port, cluster.bootstrap));

@@ -1,5 +1,5 @@
-import type { Finding } from '../simulator/theorems/theorem.ts';
-import { labelKeyOf } from '../streams/applications.ts';
+import type { Finding } from '../../kafka/testing/simulator/theorems/theorem.ts';
+import { labelKeyOf } from '../../streams/testing/applications.ts';
 
 /** Checks the foreign-key join of the application `labelled-count`: each word ends with its count and that count's label. */
 export class LabelledCounts {

@@ -1,8 +1,8 @@
+import { nodeClock } from '../../base/host/nodejs/node-clock.ts';
+import { nodeScheduler } from '../../base/host/nodejs/node-scheduler.ts';
 import { sleep } from '../../base/scheduler.ts';
-import type { NodeChannel } from '../../broker/metadata/channel/node-channel.ts';
-import { describeQuorumCall, metadataCall } from '../../client/connection/api-calls.ts';
-import { nodeClock } from '../../host/nodejs/node-clock.ts';
-import { nodeScheduler } from '../../host/nodejs/node-scheduler.ts';
+import type { NodeChannel } from '../../kafka/broker/metadata/channel/node-channel.ts';
+import { describeQuorumCall, metadataCall } from '../../kafka/client/connection/api-calls.ts';
 import { channelTo } from '../local-node.ts';
 import type { ClusterProcesses } from '../processes/cluster-processes.ts';
 

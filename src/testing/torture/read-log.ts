@@ -1,5 +1,5 @@
 import { Kafka, logLevel } from 'kafkajs';
-import { eventually } from '../clients/eventually.ts';
+import { eventually } from '../eventually.ts';
 import type { LoggedRecord } from './acknowledgements.ts';
 
 /** Reads all records of a topic without transactions. The records of each partition are in order. */

@@ -1,6 +1,6 @@
+import { nodeScheduler } from '../../base/host/nodejs/node-scheduler.ts';
 import { sleep } from '../../base/scheduler.ts';
-import { Producer } from '../../client/producer/producer.ts';
-import { nodeScheduler } from '../../host/nodejs/node-scheduler.ts';
+import { Producer } from '../../kafka/client/producer/producer.ts';
 import { localClientPorts } from '../local-node.ts';
 
 /** The speed of a producer: `burstRecords` every `pauseMs`. */

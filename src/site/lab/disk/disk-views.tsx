@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { DiskUsage, SpaceUser } from '../../../runtime/provider.ts';
+import type { DiskUsage, SpaceUser } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
 

@@ -1,5 +1,5 @@
 import { render } from 'preact';
-import type { DiskUsage, Sandbox, SpaceUser } from '../../../runtime/provider.ts';
+import type { DiskUsage, Sandbox, SpaceUser } from '../../../lab/runtime/provider.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import { execIn } from '../exec.ts';
 import { DiskMeter, DiskNotice } from './disk-views.tsx';

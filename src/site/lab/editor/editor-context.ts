@@ -1,5 +1,5 @@
 import type { Signal } from '@preact/signals';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import type { Drafts } from '../../work/drafts.ts';

@@ -1,5 +1,5 @@
 import { effect, signal } from '@preact/signals';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';

@@ -2,7 +2,7 @@ import { type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { baseName } from '../../../base/paths.ts';
-import { homeFolder } from '../../../runtime/lab-paths.ts';
+import { homeFolder } from '../../../lab/runtime/lab-paths.ts';
 import { Button, IconButton } from '../controls.tsx';
 import type { Pane } from '../panes/pane.ts';
 import { viewPane } from '../panes/view-pane.tsx';

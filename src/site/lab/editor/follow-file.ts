@@ -1,5 +1,5 @@
 import { directoryName } from '../../../base/paths.ts';
-import type { SandboxFiles } from '../../../runtime/provider.ts';
+import type { SandboxFiles } from '../../../lab/runtime/provider.ts';
 
 /** A command may write a file in several parts. */
 const settleMs = 100;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { ProgramRunner } from './program-runner.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,5 +1,5 @@
-import { findTerminal, type TerminalRoles } from '../../../course/panes.ts';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import { findTerminal, type TerminalRoles } from '../../../course/model/panes.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import type { RunOutcome, TerminalCommand } from '../running-lab.ts';
 import { hasFailed } from '../terminal/exit-status.ts';
 

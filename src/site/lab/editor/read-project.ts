@@ -1,4 +1,4 @@
-import type { SandboxFiles } from '../../../runtime/provider.ts';
+import type { SandboxFiles } from '../../../lab/runtime/provider.ts';
 
 const filesMax = 50;
 

@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 
 /**
  * Ends the machines when the browser puts their page aside, and loads the page again when the reader

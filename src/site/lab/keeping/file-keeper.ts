@@ -4,9 +4,9 @@ import {
   savedFileBytesMax,
   withFile,
   withoutPath,
-} from '../../../course/progress.ts';
-import { configFolder, homeFolder } from '../../../runtime/lab-paths.ts';
-import type { Sandbox } from '../../../runtime/provider.ts';
+} from '../../../course/model/progress.ts';
+import { configFolder, homeFolder } from '../../../lab/runtime/lab-paths.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { fileDeleted, filesArrived } from '../../islands/page-signals.ts';
 import { readSaves } from '../../work/drafts.ts';
 import { filesOf, listOf, placeOf } from '../../work/file-list.ts';

@@ -1,5 +1,5 @@
-import { scratchPrefix } from '../../../course/perf/charted-run.ts';
-import type { KeepingState, Sandbox } from '../../../runtime/provider.ts';
+import { scratchPrefix } from '../../../course/model/perf/charted-run.ts';
+import type { KeepingState, Sandbox } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';

@@ -1,6 +1,6 @@
-import type { LessonProgress } from '../../../course/progress.ts';
-import type { ListedLab } from '../../../runtime/indexed-lab-store.ts';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { LessonProgress } from '../../../course/model/progress.ts';
+import type { ListedLab } from '../../../lab/runtime/indexed-lab-store.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import type { LabNotes } from '../panes/lab-notes.tsx';

@@ -1,4 +1,4 @@
-import { drawingOfPane, panels, topicOfPane } from '../../../course/panes.ts';
+import { drawingOfPane, panels, topicOfPane } from '../../../course/model/panes.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import type { Pane } from '../panes/pane.ts';
 import type { PanelContext } from './panel-context.ts';

@@ -1,5 +1,5 @@
-import type { TimelineSubject } from '../../../course/panes.ts';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { TimelineSubject } from '../../../course/model/panes.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import type { PanelTexts } from '../../i18n/panel-en.ts';
 

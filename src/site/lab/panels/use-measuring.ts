@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { useRepeat } from '../controls.tsx';
 import { isMeasuring } from '../is-measuring.ts';
 

@@ -104,7 +104,7 @@ function RuntimeOptions({ app, text, close }: OptionsProps): VNode {
 /** Tests the connection while the lab still runs. Returns why it fails. */
 async function containerProblem(): Promise<string | undefined> {
   try {
-    const { webContainerProvider } = await import('../../../runtime/web-container-provider.ts');
+    const { webContainerProvider } = await import('../../../lab/runtime/web-container-provider.ts');
     await webContainerProvider().probe();
     return undefined;
   } catch (error) {

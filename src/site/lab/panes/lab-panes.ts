@@ -1,5 +1,5 @@
-import { findTerminal } from '../../../course/panes.ts';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import { findTerminal } from '../../../course/model/panes.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';

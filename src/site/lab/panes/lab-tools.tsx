@@ -1,5 +1,5 @@
 import { render, type VNode } from 'preact';
-import { drawingKinds, drawingOfPane, panels, topicOfPane } from '../../../course/panes.ts';
+import { drawingKinds, drawingOfPane, panels, topicOfPane } from '../../../course/model/panes.ts';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';

@@ -1,4 +1,4 @@
-import { drawingOfPane, singlePanes } from '../../../course/panes.ts';
+import { drawingOfPane, singlePanes } from '../../../course/model/panes.ts';
 
 /** How the panes share the workbench. */
 export type Layout = Stack | Split;

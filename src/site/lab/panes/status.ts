@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import { isConfined } from '../../playground/confinement.ts';
 

@@ -1,5 +1,5 @@
-import type { LabSettings } from '../../../course/lesson.ts';
-import { findTerminal, terminalId } from '../../../course/panes.ts';
+import type { LabSettings } from '../../../course/model/lesson.ts';
+import { findTerminal, terminalId } from '../../../course/model/panes.ts';
 
 /** What a step's text uses. */
 export interface UsedByText {

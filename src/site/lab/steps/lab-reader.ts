@@ -1,10 +1,10 @@
 import { checks } from 'virtual:brokerlab/checks';
-import type { LabReader } from '../../../course/check.ts';
-import type { LabAccess, ScratchAccess } from '../../../course/checks/lab-access.ts';
-import { RemoteViews } from '../../../runtime/control/remote-views.ts';
-import { homeFolder } from '../../../runtime/lab-paths.ts';
-import type { BootOptions, Sandbox } from '../../../runtime/provider.ts';
-import { classEnvironment, classGateway } from '../../classroom/class-gateway.ts';
+import type { LabReader } from '../../../course/model/check.ts';
+import type { LabAccess, ScratchAccess } from '../../../course/model/checks/lab-access.ts';
+import { RemoteViews } from '../../../lab/runtime/control/remote-views.ts';
+import { homeFolder } from '../../../lab/runtime/lab-paths.ts';
+import type { BootOptions, Sandbox } from '../../../lab/runtime/provider.ts';
+import { classEnvironment, classGateway } from '../../class/class-gateway.ts';
 import type { LessonData } from '../../lessons/lesson-page.ts';
 import { isConfined } from '../../playground/confinement.ts';
 import { loadProvider } from '../boot.ts';
@@ -35,7 +35,7 @@ export function readerOf(machines: CheckedMachines, lesson: LessonData): LabRead
     findings,
     loadChecks: async () =>
       lesson.id.startsWith('drills')
-        ? import('../../../drills/conditions.ts')
+        ? import('../../../course/drills/conditions.ts')
         : ((await checks[lesson.id]?.()) ?? {}),
     readFile: (machine = sandbox.machines[0] ?? '', path) =>
       sandbox.files.read(machine, path).then(

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { changesOf } from '../../../runtime/kernel/change-snapshot.ts';
-import { Kernel } from '../../../runtime/kernel/kernel.ts';
+import { changesOf } from '../../../lab/runtime/kernel/change-snapshot.ts';
+import { Kernel } from '../../../lab/runtime/kernel/kernel.ts';
 import { toOverlay } from '../keeping/restore.ts';
 import { LabSteps } from './lab-steps.ts';
 

@@ -1,10 +1,10 @@
-import type { Advice } from '../../../course/advice.ts';
-import type { CheckOptions, CheckResult, LabReader } from '../../../course/check.ts';
-import type { Step } from '../../../course/lesson.ts';
-import { contentOf, type LessonFiles } from '../../../course/lesson-files.ts';
-import { type SolutionCommand, toSolutionCommand } from '../../../course/solution.ts';
+import type { Advice } from '../../../course/model/advice.ts';
+import type { CheckOptions, CheckResult, LabReader } from '../../../course/model/check.ts';
+import type { Step } from '../../../course/model/lesson.ts';
+import { contentOf, type LessonFiles } from '../../../course/model/lesson-files.ts';
+import { type SolutionCommand, toSolutionCommand } from '../../../course/model/solution.ts';
 import { fill } from '../../../ui/translate.ts';
-import { readClassToken } from '../../classroom/class-token.ts';
+import { readClassToken } from '../../class/class-token.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import { isMeasuring } from '../is-measuring.ts';
@@ -47,14 +47,14 @@ export class LabSteps {
   }
 
   async check(stepId: string, options: CheckOptions = {}): Promise<CheckResult> {
-    const { runChecks } = await import('../../../course/check.ts');
+    const { runChecks } = await import('../../../course/model/check.ts');
     const result = await runChecks(this.#step(stepId).checks, await this.#reader(), options);
     if (result.passed) this.passed.add(stepId);
     return result;
   }
 
   async advise(stepId: string, failed: CheckResult): Promise<Advice> {
-    const { adviseOn } = await import('../../../course/advice.ts');
+    const { adviseOn } = await import('../../../course/model/advice.ts');
     const advice = await adviseOn(this.#step(stepId), failed, await this.#reader());
     const paths = (await this.#lab.loadedEditor())?.unsavedPaths.join(', ');
     return paths ? { ...advice, mistake: fill(this.#context.text.saveFirst, { paths }) } : advice;

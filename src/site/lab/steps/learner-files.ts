@@ -1,4 +1,4 @@
-import type { FileContent } from '../../../runtime/provider.ts';
+import type { FileContent } from '../../../lab/runtime/provider.ts';
 import { listOf } from '../../work/file-list.ts';
 import type { StepsLab } from './steps-lab.ts';
 

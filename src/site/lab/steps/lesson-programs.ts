@@ -1,5 +1,5 @@
-import { textsOn } from '../../../course/lesson-files.ts';
-import { editsBefore, runnersOf } from '../../../course/program-edits.ts';
+import { textsOn } from '../../../course/model/lesson-files.ts';
+import { editsBefore, runnersOf } from '../../../course/model/program-edits.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import type { StepsLab } from './steps-lab.ts';
 

@@ -1,6 +1,6 @@
-import type { ExecResult } from '../../../course/check.ts';
-import type { SavedFiles } from '../../../course/progress.ts';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import type { ExecResult } from '../../../course/model/check.ts';
+import type { SavedFiles } from '../../../course/model/progress.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 
 /** What the steps need of the running lab. */
 export interface StepsLab {

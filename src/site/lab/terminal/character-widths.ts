@@ -1,5 +1,5 @@
 import type { IUnicodeVersionProvider, Terminal } from '@xterm/xterm';
-import { characterWidth } from '../../../shell/format/text-width.ts';
+import { characterWidth } from '../../../base/terminal/text-width.ts';
 
 const version = 'lab';
 const cachedMax = 0x10000;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { type IMarker, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
-import type { Sandbox, SandboxProcess } from '../../../runtime/provider.ts';
+import type { Sandbox, SandboxProcess } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
 import type { KeptScreen } from '../keeping/kept-screens.ts';

@@ -1,6 +1,6 @@
 import { effect } from '@preact/signals';
-import { findTerminal, terminalId } from '../../../course/panes.ts';
-import type { Sandbox } from '../../../runtime/provider.ts';
+import { findTerminal, terminalId } from '../../../course/model/panes.ts';
+import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { SeededRandom } from '../../../base/host/virtual/seeded-random.ts';
 import { randomBelow } from '../../../base/random.ts';
-import { SeededRandom } from '../../../host/virtual/seeded-random.ts';
-import { StreamsCluster } from '../../../testing/streams/streams-cluster.ts';
-import type { Program, Row } from '../../../testing/streams/text-driver.ts';
+import { StreamsCluster } from '../../testing/streams-cluster.ts';
+import type { Program, Row } from '../../testing/text-driver.ts';
 
 test.each([
   ['join', 0],

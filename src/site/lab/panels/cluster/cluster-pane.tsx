@@ -1,6 +1,6 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
-import type { PartitionView } from '../../../../monitor/cluster/cluster-report.ts';
+import type { PartitionView } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import '../../../styles/panels.css';

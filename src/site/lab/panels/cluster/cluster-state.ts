@@ -3,9 +3,9 @@ import type {
   ClusterEvent,
   ClusterReport,
   QuorumReport,
-} from '../../../../monitor/cluster/cluster-report.ts';
-import type { MachineState } from '../../../../runtime/control/sandbox-control.ts';
-import type { NetworkFault } from '../../../../runtime/provider.ts';
+} from '../../../../efak/cluster/cluster-report.ts';
+import type { MachineState } from '../../../../lab/runtime/control/sandbox-control.ts';
+import type { NetworkFault } from '../../../../lab/runtime/provider.ts';
 import { failoverMeasured, type Measured } from '../../../islands/page-signals.ts';
 import type { DoneAction } from './machine-actions.ts';
 

@@ -4,7 +4,7 @@ import {
   type ClusterReport,
   isElectedByZooKeeper,
   type WritesReport,
-} from '../../../../monitor/cluster/cluster-report.ts';
+} from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import type { Measured } from '../../../islands/page-signals.ts';

@@ -3,7 +3,7 @@ import type {
   BrokerReport,
   QuorumReport,
   ReplicaReport,
-} from '../../../../monitor/cluster/cluster-report.ts';
+} from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { MachineName } from '../../controls.tsx';

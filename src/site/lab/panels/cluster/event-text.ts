@@ -1,4 +1,4 @@
-import type { ClusterEvent, PartitionChange } from '../../../../monitor/cluster/cluster-report.ts';
+import type { ClusterEvent, PartitionChange } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { durationText } from '../duration.ts';

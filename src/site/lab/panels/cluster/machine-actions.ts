@@ -1,5 +1,5 @@
-import type { SandboxControl } from '../../../../runtime/control/sandbox-control.ts';
-import type { Sandbox } from '../../../../runtime/provider.ts';
+import type { SandboxControl } from '../../../../lab/runtime/control/sandbox-control.ts';
+import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import type { ClusterReport } from '../../../../monitor/cluster/cluster-report.ts';
-import type { MachineState } from '../../../../runtime/control/sandbox-control.ts';
-import type { NetworkFault } from '../../../../runtime/provider.ts';
+import type { ClusterReport } from '../../../../efak/cluster/cluster-report.ts';
+import type { MachineState } from '../../../../lab/runtime/control/sandbox-control.ts';
+import type { NetworkFault } from '../../../../lab/runtime/provider.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { Button, MachineName } from '../../controls.tsx';

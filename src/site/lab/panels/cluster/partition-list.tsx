@@ -5,7 +5,7 @@ import {
   type PartitionsReport,
   type PartitionView,
   partitionRowsMax,
-} from '../../../../monitor/cluster/cluster-report.ts';
+} from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { Button, SearchField } from '../../controls.tsx';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { ClusterEvent } from '../../../../monitor/cluster/cluster-report.ts';
+import type { ClusterEvent } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { clockText, durationText } from '../duration.ts';

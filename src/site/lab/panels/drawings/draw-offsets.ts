@@ -1,11 +1,11 @@
-import { groupedBy } from '../../../../monitor/cluster/offset-questions.ts';
+import { groupedBy } from '../../../../efak/cluster/offset-questions.ts';
 import type {
   GroupPartition,
   GroupReport,
   Replica,
   ReplicasReport,
   ReplicatedPartition,
-} from '../../../../monitor/drawings/reports.ts';
+} from '../../../../lab/watchers/reports.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Box, Cell, Drawing, Look, Row } from '../../../drawings/drawing.ts';
 import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';

@@ -5,7 +5,7 @@ import type {
   TableReport,
   TransactionEntry,
   TransactionsReport,
-} from '../../../../monitor/drawings/reports.ts';
+} from '../../../../lab/watchers/reports.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Box, Cell, Drawing, Look } from '../../../drawings/drawing.ts';
 import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';

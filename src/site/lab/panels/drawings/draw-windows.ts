@@ -1,4 +1,4 @@
-import { groupedBy } from '../../../../monitor/cluster/offset-questions.ts';
+import { groupedBy } from '../../../../efak/cluster/offset-questions.ts';
 import type { ObservedWindows } from '../../../../streams/observer/observation.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Cell, Drawing, Row } from '../../../drawings/drawing.ts';

@@ -1,10 +1,10 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { DrawingName } from '../../../../course/panes.ts';
-import type { Reading, ReportKind, Reports } from '../../../../monitor/drawings/reports.ts';
-import type { SandboxControl } from '../../../../runtime/control/sandbox-control.ts';
-import type { Sandbox } from '../../../../runtime/provider.ts';
+import type { DrawingName } from '../../../../course/model/panes.ts';
+import type { SandboxControl } from '../../../../lab/runtime/control/sandbox-control.ts';
+import type { Sandbox } from '../../../../lab/runtime/provider.ts';
+import type { Reading, ReportKind, Reports } from '../../../../lab/watchers/reports.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Drawing } from '../../../drawings/drawing.ts';
 import { textsIn } from '../../../i18n/course-texts.ts';

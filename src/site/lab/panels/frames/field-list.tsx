@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { FieldRow, FrameDetail } from '../../../../runtime/inspector/inspector-calls.ts';
+import type { FieldRow, FrameDetail } from '../../../../lab/runtime/inspector/inspector-calls.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { itemForKey } from '../../list-keys.ts';

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import type { EndName } from '../../../../runtime/inspector/exchange-matcher.ts';
-import type { ExchangeRow } from '../../../../runtime/inspector/inspector-calls.ts';
+import type { EndName } from '../../../../lab/runtime/inspector/exchange-matcher.ts';
+import type { ExchangeRow } from '../../../../lab/runtime/inspector/inspector-calls.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { MachineName } from '../../controls.tsx';
 import { itemForKey } from '../../list-keys.ts';

@@ -1,7 +1,10 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { toHex } from '../../../../base/hex.ts';
-import type { ExchangeDetail, FrameDetail } from '../../../../runtime/inspector/inspector-calls.ts';
+import type {
+  ExchangeDetail,
+  FrameDetail,
+} from '../../../../lab/runtime/inspector/inspector-calls.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import { copyText } from '../../../islands/copy-text.ts';

@@ -1,12 +1,12 @@
 import { effect, type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { FrameInspection } from '../../../../runtime/control/sandbox-control.ts';
+import type { FrameInspection } from '../../../../lab/runtime/control/sandbox-control.ts';
 import type {
   ExchangeDetail,
   FrameFilter,
   FrameList,
-} from '../../../../runtime/inspector/inspector-calls.ts';
+} from '../../../../lab/runtime/inspector/inspector-calls.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';
 import '../../../styles/panels.css';

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import { scratchPrefix } from '../../../../course/perf/charted-run.ts';
-import { findLimit } from '../../../../course/perf/find-limit.ts';
-import type { PerfProcess } from '../../../../course/perf/perf-sample.ts';
-import type { Sandbox } from '../../../../runtime/provider.ts';
+import { scratchPrefix } from '../../../../course/model/perf/charted-run.ts';
+import { findLimit } from '../../../../course/model/perf/find-limit.ts';
+import type { PerfProcess } from '../../../../course/model/perf/perf-sample.ts';
+import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { execIn } from '../../exec.ts';
 import { liveRuns } from '../../run-recorder.ts';

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { parsePastedRuns, pastedLengthMax } from '../../../../course/perf/pasted-runs.ts';
+import { parsePastedRuns, pastedLengthMax } from '../../../../course/model/perf/pasted-runs.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { runsMax } from '../../../islands/run-store.ts';
 import { Button } from '../../controls.tsx';

@@ -1,7 +1,7 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { runsToSpreadsheet } from '../../../../course/perf/runs-csv.ts';
+import { runsToSpreadsheet } from '../../../../course/model/perf/runs-csv.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { download } from '../../../islands/download.ts';
 import { Button } from '../../controls.tsx';

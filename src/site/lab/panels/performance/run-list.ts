@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import type { ChartedRun } from '../../../../course/perf/charted-run.ts';
+import type { ChartedRun } from '../../../../course/model/perf/charted-run.ts';
 import { runsChanged } from '../../../islands/page-signals.ts';
 import { addRuns, changeRuns, readAllRuns } from '../../../islands/run-store.ts';
 import { liveRuns } from '../../run-recorder.ts';

@@ -5,9 +5,9 @@ import {
   compareRuns,
   isComplete,
   runBefore,
-} from '../../../../course/perf/compare-runs.ts';
-import { perfSettings } from '../../../../course/perf-settings.ts';
-import { ignoresProperty } from '../../../../runtime/ignored-properties.ts';
+} from '../../../../course/model/perf/compare-runs.ts';
+import { perfSettings } from '../../../../course/model/perf-settings.ts';
+import { ignoresProperty } from '../../../../lab/runtime/ignored-properties.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { Button } from '../../controls.tsx';
 import { formatNumber, formatShare, text } from './format.ts';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import type { ChartedRun, LoadPoint } from '../../../../course/perf/charted-run.ts';
-import { keepsUp } from '../../../../course/perf/find-limit.ts';
-import { rank } from '../../../../course/perf/perf-limit.ts';
+import type { ChartedRun, LoadPoint } from '../../../../course/model/perf/charted-run.ts';
+import { keepsUp } from '../../../../course/model/perf/find-limit.ts';
+import { rank } from '../../../../course/model/perf/perf-limit.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { formatNumber, formatShare, text } from './format.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Sandbox } from '../../../../runtime/provider.ts';
+import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import { AddressError, MachineBrowser } from './machine-browser.ts';
 
 const sandbox = {

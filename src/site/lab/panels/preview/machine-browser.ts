@@ -1,5 +1,5 @@
-import { addressOf } from '../../../../runtime/machine-address.ts';
-import type { Sandbox } from '../../../../runtime/provider.ts';
+import { addressOf } from '../../../../lab/runtime/machine-address.ts';
+import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 
 export interface PageRequest {
   readonly url: string;

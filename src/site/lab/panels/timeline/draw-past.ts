@@ -1,7 +1,7 @@
-import { groupedBy } from '../../../../monitor/cluster/offset-questions.ts';
-import type { TransactionFact, VoterRole } from '../../../../runtime/timeline/arrow.ts';
-import type { QuorumState } from '../../../../runtime/timeline/past-quorum.ts';
-import type { PastState } from '../../../../runtime/timeline/past-state.ts';
+import { groupedBy } from '../../../../efak/cluster/offset-questions.ts';
+import type { TransactionFact, VoterRole } from '../../../../lab/runtime/timeline/arrow.ts';
+import type { QuorumState } from '../../../../lab/runtime/timeline/past-quorum.ts';
+import type { PastState } from '../../../../lab/runtime/timeline/past-state.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Cell, Drawing, Look, Row } from '../../../drawings/drawing.ts';
 import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';

@@ -1,6 +1,6 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { RecordedRun } from '../../../../runtime/timeline/recorded-run.ts';
+import type { RecordedRun } from '../../../../lab/runtime/timeline/recorded-run.ts';
 import { textsIn } from '../../../i18n/course-texts.ts';
 import { drawingTexts } from '../../../i18n/drawing-texts.ts';
 import { timelineTexts } from '../../../i18n/timeline-texts.ts';

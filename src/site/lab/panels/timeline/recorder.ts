@@ -3,8 +3,8 @@ import { type Disposable, DisposableStore } from '../../../../base/disposable.ts
 import type {
   ArrowInspection,
   SandboxControl,
-} from '../../../../runtime/control/sandbox-control.ts';
-import { Recording } from '../../../../runtime/timeline/recording.ts';
+} from '../../../../lab/runtime/control/sandbox-control.ts';
+import { Recording } from '../../../../lab/runtime/timeline/recording.ts';
 
 /** Fills a recording from the running lab. While it is paused, it taps and reads nothing. */
 export class Recorder implements Disposable {

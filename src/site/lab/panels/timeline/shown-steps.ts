@@ -1,5 +1,5 @@
-import type { Arrow, Lane } from '../../../../runtime/timeline/arrow.ts';
-import type { Step } from '../../../../runtime/timeline/steps.ts';
+import type { Arrow, Lane } from '../../../../lab/runtime/timeline/arrow.ts';
+import type { Step } from '../../../../lab/runtime/timeline/steps.ts';
 
 const rowsMax = 80;
 const lanesMax = 6;

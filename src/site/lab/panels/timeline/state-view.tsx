@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { TimelineSubject } from '../../../../course/panes.ts';
-import type { Fact } from '../../../../runtime/timeline/arrow.ts';
-import type { PastState } from '../../../../runtime/timeline/past-state.ts';
-import type { Step } from '../../../../runtime/timeline/steps.ts';
+import type { TimelineSubject } from '../../../../course/model/panes.ts';
+import type { Fact } from '../../../../lab/runtime/timeline/arrow.ts';
+import type { PastState } from '../../../../lab/runtime/timeline/past-state.ts';
+import type { Step } from '../../../../lab/runtime/timeline/steps.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';
 import type { TimelineTexts } from '../../../i18n/timeline-texts.ts';

@@ -1,4 +1,4 @@
-import type { Step } from '../../../../runtime/timeline/steps.ts';
+import type { Step } from '../../../../lab/runtime/timeline/steps.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { TimelineTexts } from '../../../i18n/timeline-texts.ts';
 import { durationText } from '../duration.ts';

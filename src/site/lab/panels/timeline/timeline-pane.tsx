@@ -1,11 +1,11 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type TimelineSubject, timelineSubjects } from '../../../../course/panes.ts';
-import type { ExchangeDetail } from '../../../../runtime/inspector/inspector-calls.ts';
-import type { Arrow } from '../../../../runtime/timeline/arrow.ts';
-import { statesAt } from '../../../../runtime/timeline/past-state.ts';
-import { type Step, stepsOf } from '../../../../runtime/timeline/steps.ts';
+import { type TimelineSubject, timelineSubjects } from '../../../../course/model/panes.ts';
+import type { ExchangeDetail } from '../../../../lab/runtime/inspector/inspector-calls.ts';
+import type { Arrow } from '../../../../lab/runtime/timeline/arrow.ts';
+import { statesAt } from '../../../../lab/runtime/timeline/past-state.ts';
+import { type Step, stepsOf } from '../../../../lab/runtime/timeline/steps.ts';
 import { textsIn } from '../../../i18n/course-texts.ts';
 import { type DrawingTexts, drawingTexts } from '../../../i18n/drawing-texts.ts';
 import type { PanelTexts } from '../../../i18n/panel-en.ts';

@@ -1,8 +1,8 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { TopicReport } from '../../../../monitor/cluster/topic-watcher.ts';
-import type { SandboxControl } from '../../../../runtime/control/sandbox-control.ts';
+import type { SandboxControl } from '../../../../lab/runtime/control/sandbox-control.ts';
+import type { TopicReport } from '../../../../lab/watchers/topic-watcher.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { textsIn } from '../../../i18n/course-texts.ts';
 import { drawingTexts } from '../../../i18n/drawing-texts.ts';

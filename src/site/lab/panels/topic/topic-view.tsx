@@ -3,7 +3,7 @@ import type {
   GroupPosition,
   PartitionTail,
   TopicReport,
-} from '../../../../monitor/cluster/topic-watcher.ts';
+} from '../../../../lab/watchers/topic-watcher.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { LessonTexts } from '../../../i18n/lesson-en.ts';
 import '../../../styles/topic.css';

@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../../../runtime/provider.ts';
+import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import {
   type Observation,
   observationFolder,

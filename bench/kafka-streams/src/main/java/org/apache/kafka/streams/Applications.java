@@ -23,7 +23,7 @@ import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /**
- * Runs one of the applications that src/testing/streams/applications.ts has too, against a cluster, until the process
+ * Runs one of the applications that src/streams/testing/applications.ts has too, against a cluster, until the process
  * is stopped. Arguments: the application's name, then its configuration as name=value.
  */
 public final class Applications {

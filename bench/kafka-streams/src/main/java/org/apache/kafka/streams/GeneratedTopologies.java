@@ -42,7 +42,7 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 
 /**
- * Reads scenarios of src/testing/streams/generator as a JSON array, and prints the description and
+ * Reads scenarios of src/streams/testing/generator as a JSON array, and prints the description and
  * the output of each. The file operators.ts there has the same operators.
  */
 public final class GeneratedTopologies {

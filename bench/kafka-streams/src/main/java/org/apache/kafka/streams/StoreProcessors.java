@@ -17,7 +17,7 @@ import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.WindowStore;
 
-/** Processors that use global, window and session stores. src/testing/streams/store-processors.ts has them too. */
+/** Processors that use global, window and session stores. src/streams/testing/store-processors.ts has them too. */
 final class StoreProcessors {
     private static final Serde<String> TEXT = Serdes.String();
 

@@ -51,7 +51,7 @@ import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.WindowStore;
 
 /**
- * The recorded topologies. `src/testing/streams/recorded-topologies.ts` has the same ones in
+ * The recorded topologies. `src/streams/testing/recorded-topologies.ts` has the same ones in
  * TypeScript, with the same names.
  */
 final class Topologies {

@@ -1,0 +1,16 @@
+import type { HostCompression } from '../../compression.ts';
+
+/** Kafka's default (`compression.zstd.level`). */
+const zstdLevel = 3;
+
+/** Browsers have no synchronous codecs. zstd is WebAssembly of a quarter of a megabyte, loaded when it is first used. */
+export const browserCompression: HostCompression = {
+  async loadZstd() {
+    const zstd = await import('@bokuweb/zstd-wasm');
+    await zstd.init();
+    return {
+      compress: (bytes) => zstd.compress(bytes, zstdLevel),
+      decompress: (bytes) => zstd.decompress(bytes),
+    };
+  },
+};

@@ -1,0 +1,26 @@
+import * as zlib from 'node:zlib';
+import type { HostCodec, HostCompression } from '../../compression.ts';
+
+const gzip: HostCodec = {
+  compress: (bytes) => zlib.gzipSync(bytes),
+  decompress: (bytes, maxBytes) => zlib.gunzipSync(bytes, { maxOutputLength: maxBytes }),
+};
+
+const zstd: HostCodec = {
+  compress: (bytes) => zlib.zstdCompressSync(bytes),
+  decompress: (bytes, maxBytes) => zlib.zstdDecompressSync(bytes, { maxOutputLength: maxBytes }),
+};
+
+/** The portable codecs replace the missing ones. Node 20 has no zstd, and a Node for browsers may have only its name. */
+export const nodeCompression: HostCompression = {
+  ...(works(gzip) && { gzip }),
+  ...(works(zstd) && { zstd }),
+};
+
+function works({ compress, decompress }: HostCodec): boolean {
+  try {
+    return decompress(compress(Uint8Array.of(7)), 1_024)[0] === 7;
+  } catch {
+    return false;
+  }
+}

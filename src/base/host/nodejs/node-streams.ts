@@ -1,0 +1,51 @@
+import type { Readable, Writable } from 'node:stream';
+import { BrokenPipeError, type ByteSink, type ByteSource } from '../../program.ts';
+import { codeOf } from './internal/errors.ts';
+
+interface MaybeTerminal {
+  readonly isTTY?: boolean;
+}
+
+/** A Node stream as the program's stdin. It reads nothing from the stream before the first `read`. */
+export function nodeSource(stream: Readable & MaybeTerminal): ByteSource {
+  let chunks: AsyncIterator<Uint8Array> | undefined;
+  return {
+    isTerminal: stream.isTTY === true,
+    async read() {
+      chunks ??= stream[Symbol.asyncIterator]();
+      const next = await chunks.next();
+      return next.done === true ? null : next.value;
+    },
+  };
+}
+
+const sinks = new WeakMap<Writable, ByteSink>();
+
+/**
+ * A Node stream as the program's stdout or stderr. Writes reject with BrokenPipeError when the reader has closed its
+ * end. A stream has only one sink, so that several programs in a process do not add up listeners.
+ */
+export function nodeSink(stream: Writable & MaybeTerminal): ByteSink {
+  const sink = sinks.get(stream) ?? createSink(stream);
+  sinks.set(stream, sink);
+  return sink;
+}
+
+function createSink(stream: Writable & MaybeTerminal): ByteSink {
+  let broken: BrokenPipeError | undefined;
+  stream.on('error', (error) => {
+    broken ??= new BrokenPipeError(codeOf(error) || error.message, { cause: error });
+  });
+  return {
+    isTerminal: stream.isTTY === true,
+    write(data) {
+      if (broken !== undefined) return Promise.reject(broken);
+      return new Promise((resolve, reject) => {
+        stream.write(data, (error) => {
+          if (error === null || error === undefined) resolve();
+          else reject(new BrokenPipeError(error.message, { cause: error }));
+        });
+      });
+    },
+  };
+}

@@ -1,0 +1,161 @@
+import { isIP, type Server, Socket } from 'node:net';
+import {
+  connect as connectTls,
+  createSecureContext,
+  createServer,
+  type SecureContext,
+  type TLSSocket,
+} from 'node:tls';
+import {
+  type Connection,
+  type ConnectOptions,
+  type Listener,
+  NetworkError,
+  type SocketAddress,
+  type TlsNetwork,
+} from '../../network.ts';
+import type { KeyStoreFile, TlsClientSettings, TlsIdentity, TlsServerSettings } from '../../tls.ts';
+import { codeOf, tlsReasonOf, toNetworkError } from './internal/errors.ts';
+import { NodeConnection } from './node-connection.ts';
+
+type ListenerOf = (server: Server, host: string) => Listener;
+
+const internalErrorAlert = Uint8Array.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x50);
+
+/** TLS over TCP, with Node's OpenSSL. */
+export class NodeTlsNetwork implements TlsNetwork {
+  readonly #resolve: (host: string) => string;
+  readonly #listenerOf: ListenerOf;
+
+  constructor(resolve: (host: string) => string, listenerOf: ListenerOf) {
+    this.#resolve = resolve;
+    this.#listenerOf = listenerOf;
+  }
+
+  async storeToPem(store: KeyStoreFile): Promise<string> {
+    return (await import('./key-stores/store-to-pem.ts')).storeToPem(store);
+  }
+
+  listen(
+    address: SocketAddress,
+    settings: TlsServerSettings,
+    onConnection: (connection: Connection) => void,
+  ): Promise<Listener> {
+    return new Promise((resolve, reject) => {
+      loadContext(settings);
+      const { clientAuth } = settings;
+      const server = createServer(
+        {
+          ...contextOf(settings),
+          noDelay: true,
+          requestCert: clientAuth !== 'none',
+          rejectUnauthorized: clientAuth === 'required',
+        },
+        (socket) => {
+          socket.pause();
+          onConnection(new NodeConnection(socket, nameOf(socket)));
+        },
+      );
+      if (settings.trusted !== undefined) allowPartialTrustChain(server);
+      // A failed handshake only concerns its client.
+      server.on('tlsClientError', (error, socket) => {
+        if (codeOf(error) === 'ERR_SSL_WRONG_VERSION_NUMBER') sendAlert(socket);
+        socket.destroy();
+      });
+      server.once('error', (error) => reject(toNetworkError(error)));
+      const host = this.#resolve(address.host);
+      server.listen({ port: address.port, ...(host === '' ? {} : { host }) }, () => {
+        server.removeAllListeners('error');
+        server.on('error', () => {});
+        resolve(this.#listenerOf(server, address.host));
+      });
+    });
+  }
+
+  connect(
+    { host, port }: SocketAddress,
+    settings: TlsClientSettings,
+    { timeoutMs }: ConnectOptions = {},
+  ): Promise<Connection> {
+    return new Promise((resolve, reject) => {
+      const socket = connectTls({
+        secureContext: loadContext(settings),
+        host: this.#resolve(host),
+        port,
+        ...(isIP(host) ? {} : { servername: host }),
+        ...(settings.checksHostName ? {} : { checkServerIdentity: () => undefined }),
+      });
+      const fail = (error: NetworkError) => {
+        clearTimeout(timer);
+        socket.destroy();
+        reject(error);
+      };
+      const onError = (error: Error) => fail(toHandshakeError(error));
+      const late = () =>
+        fail(
+          new NetworkError('ETIMEDOUT', `no connection to ${host}:${port} within ${timeoutMs} ms`),
+        );
+      const timer = timeoutMs === undefined ? undefined : setTimeout(late, timeoutMs);
+      socket.once('error', onError);
+      socket.once('secureConnect', () => {
+        clearTimeout(timer);
+        socket.removeListener('error', onError);
+        socket.setNoDelay(true);
+        socket.pause();
+        resolve(new NodeConnection(socket));
+      });
+    });
+  }
+}
+
+/** Sets the option on the server's context. Node's `createServer` drops it, and accepts no finished context. */
+function allowPartialTrustChain(server: Server & { _sharedCreds?: SecureContext }): void {
+  server._sharedCreds?.context.setAllowPartialTrustChain?.();
+}
+
+/**
+ * Sends a fatal TLS alert to a client that does not speak TLS, as Java's server does. OpenSSL sends nothing, so the
+ * client could not tell this from a broker that is down.
+ */
+function sendAlert(socket: TLSSocket): void {
+  // Node has no public way from a TLS socket to its TCP socket, which is still open at this point.
+  const tcp = '_parent' in socket ? socket._parent : undefined;
+  if (tcp instanceof Socket && tcp.writable) tcp.write(internalErrorAlert);
+}
+
+/** Errors of the socket, such as ECONNRESET, keep their code. OpenSSL's codes have underscores. */
+function toHandshakeError(error: Error): NetworkError {
+  return /^(?!EAI_|ERR_SOCKET_)[A-Z]+_/.test(codeOf(error))
+    ? new NetworkError('HANDSHAKE', tlsReasonOf(error), { cause: error })
+    : toNetworkError(error);
+}
+
+/** Throws NetworkError if OpenSSL cannot use the key or a certificate. */
+function loadContext(identity: TlsIdentity) {
+  try {
+    return createSecureContext(contextOf(identity));
+  } catch (cause) {
+    const advice = identity.key?.includes('ENCRYPTED') ? '. Check ssl.key.password' : '';
+    const message = `Invalid PEM keystore configs: ${tlsReasonOf(cause as Error)}${advice}`;
+    // biome-ignore lint/style/useErrorCause: the cause is the third argument.
+    throw new NetworkError('HANDSHAKE', message, { cause });
+  }
+}
+
+function contextOf({ key, certificateChain, keyPassword, trusted }: TlsIdentity) {
+  return {
+    minVersion: 'TLSv1.2',
+    ...(key !== undefined && { key }),
+    ...(certificateChain !== undefined && { cert: certificateChain }),
+    passphrase: keyPassword ?? '',
+    // As in Java, every certificate of a trust store is an anchor, even if it is not a root.
+    ...(trusted !== undefined && { ca: trusted, allowPartialTrustChain: true }),
+  } as const;
+}
+
+/** Returns the name in the client's certificate as Java writes it: `CN=alice,O=lab` (RFC 2253). */
+function nameOf(socket: TLSSocket): string | undefined {
+  if (!socket.authorized) return undefined;
+  const subject = socket.getPeerX509Certificate()?.subject;
+  return subject?.split('\n').reverse().join(',');
+}

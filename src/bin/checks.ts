@@ -1,1 +1,0 @@
-export * from '../course/checks/api.ts';

@@ -1,3 +1,0 @@
-// The script of EFAK's page. The lab's preview needs it as one file, so the polyfills are part of it.
-import '../host/browser/polyfills.ts';
-import '../monitor/web/main.tsx';

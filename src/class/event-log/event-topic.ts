@@ -1,0 +1,61 @@
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
+import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
+import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
+
+/** The Kafka topic that holds the events of all rooms, one partition for each room. */
+export interface EventTopic {
+  readonly bootstrapServers: string;
+  readonly topic: string;
+  /** Further settings for a new topic. */
+  readonly configs?: Readonly<Record<string, string>>;
+}
+
+/** A room's leader deletes old events itself. Kafka would delete a whole class while its servers are stopped. */
+const retention = '-1';
+const segmentMs = 3_600_000;
+const replicasMax = 3;
+
+/**
+ * Creates the topic with at least this number of partitions. Returns how many it has. Rejects with a ClientError.
+ */
+export async function openEventTopic(
+  ports: ClientPorts,
+  topic: EventTopic,
+  roomCount: number,
+): Promise<number> {
+  const { bootstrapServers, topic: name } = topic;
+  const admin = Admin.create(ports, { 'bootstrap.servers': bootstrapServers });
+  try {
+    const known = (await admin.listTopics()).find((each) => each.name === name);
+    if (known === undefined) {
+      const brokers = await admin.brokers();
+      // A record is deleted with its segment, so segments must not live long.
+      const configs = {
+        'retention.ms': retention,
+        'segment.ms': String(segmentMs),
+        ...topic.configs,
+      };
+      const replicationFactor = Math.min(replicasMax, brokers.length);
+      await admin.createTopic({ name, partitionCount: roomCount, replicationFactor, configs });
+      return roomCount;
+    }
+    // Earlier releases set a finite retention.
+    await new ConfigAdmin(admin).alter({ type: 'topic', name }, [
+      { name: 'retention.ms', value: retention },
+    ]);
+    const count = known.partitions.length;
+    if (roomCount <= count) return count;
+    await admin.createPartitions(new Map([[name, { count: roomCount, assignments: null }]]));
+    return roomCount;
+  } catch (error) {
+    // Another server was faster.
+    const isExpected =
+      error instanceof BrokerError &&
+      ['TOPIC_ALREADY_EXISTS', 'INVALID_PARTITIONS'].includes(error.code);
+    if (!isExpected) throw error;
+  } finally {
+    admin.close();
+  }
+  return await openEventTopic(ports, topic, roomCount);
+}

@@ -1,0 +1,110 @@
+import type { Disposable } from '../../base/disposable.ts';
+import { toHex } from '../../base/hex.ts';
+import { TimeoutError } from '../../kafka/client/connection/client-errors.ts';
+import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
+import { Producer } from '../../kafka/client/producer/producer.ts';
+import type { BlobStore, StoredBlob } from '../work/work-schemas.ts';
+import { type EventTopic, openEventTopic } from './event-topic.ts';
+
+const patienceMs = 10_000;
+const compactionLagMs = 3_600_000;
+const utf8 = new TextEncoder();
+
+/** Compaction removes a text after its tombstone. Small segments keep the broker's recovery short. */
+const configs = {
+  'cleanup.policy': 'compact',
+  'segment.bytes': String(32 * 1024 * 1024),
+  'max.compaction.lag.ms': String(compactionLagMs),
+};
+
+/** Learners' files in a compacted topic. Each text has a key of its own, and is read by its offset. */
+export class KafkaBlobStore implements BlobStore {
+  readonly #ports: ClientPorts;
+  readonly #topic: EventTopic;
+  #creating: Promise<unknown> | undefined;
+  #producer: Producer | undefined;
+  #consumer: Consumer | undefined;
+  /** The consumer reads one text at a time. */
+  #reading: Promise<unknown> = Promise.resolve();
+  #rolling: Disposable | undefined;
+  #isClosed = false;
+
+  constructor(ports: ClientPorts, { bootstrapServers, topic }: EventTopic) {
+    this.#ports = ports;
+    this.#topic = { bootstrapServers, topic: `${topic}-files`, configs };
+  }
+
+  async put(text: string): Promise<StoredBlob> {
+    const id = toHex(this.#ports.random.bytes(12));
+    const value = utf8.encode(text);
+    return { id, offset: await this.#write(id, value), bytes: value.length };
+  }
+
+  async delete({ id }: StoredBlob): Promise<void> {
+    await this.#write(id, null);
+    this.compactLater();
+  }
+
+  /**
+   * Lets Kafka compact everything written so far, in about an hour. Kafka never compacts the active segment, and rolls
+   * it only on a write. So this writes a tombstone of an unused key.
+   */
+  compactLater(): void {
+    this.#rolling?.dispose();
+    if (this.#isClosed) return;
+    this.#rolling = this.#ports.scheduler.after(compactionLagMs + 60_000, () => {
+      this.#write('roll', null).catch(() => this.compactLater());
+    });
+  }
+
+  async #write(id: string, value: Uint8Array | null): Promise<number> {
+    const { bootstrapServers, topic } = this.#topic;
+    this.#creating ??= openEventTopic(this.#ports, this.#topic, 1).catch((error: unknown) => {
+      this.#creating = undefined;
+      throw error;
+    });
+    await this.#creating;
+    this.#producer ??= new Producer(this.#ports, {
+      'bootstrap.servers': bootstrapServers,
+      acks: 'all',
+    });
+    const record = { topic, partition: 0, key: utf8.encode(id), value };
+    return (await this.#producer.sendAndWait(record)).offset;
+  }
+
+  get(blob: StoredBlob): Promise<string | undefined> {
+    const read = this.#reading.then(() => this.#read(blob));
+    this.#reading = read.catch(() => undefined);
+    return read;
+  }
+
+  async #read({ id, offset }: StoredBlob): Promise<string | undefined> {
+    const partition = { topic: this.#topic.topic, partition: 0 };
+    this.#consumer ??= new Consumer(this.#ports, {
+      'bootstrap.servers': this.#topic.bootstrapServers,
+      'auto.offset.reset': 'earliest',
+      // A broker always returns one whole batch.
+      'max.partition.fetch.bytes': '1',
+      'fetch.max.wait.ms': '0',
+    });
+    const consumer = this.#consumer;
+    consumer.assign([partition]);
+    try {
+      consumer.seek(partition, offset);
+      const [first] = (await consumer.poll(patienceMs)).flatMap(({ records }) => records);
+      if (first === undefined) throw new TimeoutError('The files could not be read.');
+      const text = new TextDecoder();
+      const isThere = first.value !== null && text.decode(first.key ?? undefined) === id;
+      return isThere ? text.decode(first.value ?? undefined) : undefined;
+    } finally {
+      consumer.assign([]);
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#rolling?.dispose();
+    await Promise.all([this.#producer?.close(patienceMs), this.#consumer?.close()]);
+  }
+}

@@ -1,0 +1,33 @@
+import { currentStepId, type FormerSteps } from '../../course/model/former-steps.ts';
+import type { LearnerView } from '../messages/server-messages.ts';
+
+/** What the pages of a class know about a lesson. */
+export interface ClassLesson {
+  readonly id: string;
+  readonly title: string;
+  readonly steps: readonly { readonly id: string; readonly title: string }[];
+  readonly formerSteps: FormerSteps;
+}
+
+/** Returns the learner with today's step ids. The id of a step that is gone stays as it is. */
+export function withCurrentSteps(
+  learner: LearnerView,
+  lessons: readonly ClassLesson[],
+): LearnerView {
+  const stepOf = (lesson: string | null, step: string) =>
+    currentStepId(step, lessons.find(({ id }) => id === lesson)?.formerSteps ?? {}) ?? step;
+  const placeOf = (place: string) => {
+    const [lesson = '', step = ''] = place.split('#');
+    return `${lesson}#${stepOf(lesson, step)}`;
+  };
+  const { lesson, step, failure } = learner;
+  return {
+    ...learner,
+    step: step && stepOf(lesson, step),
+    passed: learner.passed.map(placeOf),
+    verified: learner.verified.map(placeOf),
+    helped: learner.helped.map(placeOf),
+    failure: failure && { ...failure, step: stepOf(failure.lesson, failure.step) },
+    failures: learner.failures.map((each) => ({ ...each, place: placeOf(each.place) })),
+  };
+}

@@ -1,0 +1,181 @@
+import { expect, test } from 'vitest';
+import { lesson, MemoryLog, type TestBrowser, TestRoom } from '../testing/test-classroom.ts';
+
+const people = [
+  { id: '007', name: '王伟' },
+  { id: '008', name: '王伟' },
+];
+const pass = { type: 'checked', lesson, step: 'read', passed: true, found: '' } as const;
+
+async function learnersOf(room: TestRoom) {
+  return (await room.teach()).last('teaching')!.learners;
+}
+
+async function enrolled() {
+  const log = new MemoryLog();
+  const room = await TestRoom.open(log, { retentionMs: Number.POSITIVE_INFINITY });
+  const instructor = await room.teach();
+  await instructor.say({ type: 'enrol', people });
+  const [first, second] = await learnersOf(room);
+  return { log, room, instructor, first: first!, second: second! };
+}
+
+async function signIn(room: TestRoom, code: string): Promise<TestBrowser> {
+  const browser = room.browser();
+  await browser.say({ type: 'sign-in', code });
+  return browser;
+}
+
+const tokenOf = (browser: TestBrowser) => browser.last('joined')!.token;
+
+test('namesakes keep their own results and users over a holiday, and a name opens nothing', async () => {
+  const { log, room, first, second } = await enrolled();
+  await (await signIn(room, first.personalCode)).say(pass);
+  await room.scheduler.advance(60 * 86_400_000);
+  const later = await TestRoom.open(log, { retentionMs: Number.POSITIVE_INFINITY }, room.clock);
+  const one = (await signIn(later, first.personalCode.toLowerCase().replaceAll('-', '－'))).last(
+    'joined',
+  );
+  const other = (await signIn(later, second.personalCode)).last('joined');
+  expect([one?.passed, other?.passed]).toEqual([[`${lesson}#read`], []]);
+  expect(one?.personalCode).toBe('');
+  expect(one?.user).not.toBe(other?.user);
+  expect((await later.join('王伟')).last('refused')?.reason).toBe('locked');
+});
+
+test('neither the log nor the projector has a personal code', async () => {
+  const { log, room, instructor, first } = await enrolled();
+  const projector = room.browser();
+  await projector.say({ type: 'observe', token: instructor.last('teaching')!.observerToken });
+  await signIn(room, first.personalCode);
+  expect(JSON.stringify([log.events, projector.received])).not.toContain(first.personalCode);
+  expect(projector.last('learner')?.learner).toMatchObject({ name: '', number: '' });
+});
+
+test('ten wrong personal codes stop further tries', async () => {
+  const { room, first } = await enrolled();
+  for (let n = 0; n < 10; n += 1)
+    expect((await signIn(room, '007')).last('refused')?.reason).toBe('wrong-code');
+  expect((await signIn(room, first.personalCode)).last('refused')?.reason).toBe('too-many-tries');
+});
+
+test('a double click on Import adds each person once', async () => {
+  const { room, instructor } = await enrolled();
+  const longer = [...people, { id: '', name: 'Ann' }, { id: '', name: 'Ann' }];
+  await Promise.all([1, 2].map(() => instructor.say({ type: 'enrol', people: longer })));
+  expect((await learnersOf(room)).map(({ name }) => name)).toEqual(['王伟', '王伟', 'Ann', 'Ann']);
+});
+
+test('sign out ends one token of the learner, and a reset ends all and the code', async () => {
+  const { room, instructor, first, second } = await enrolled();
+  const [lab, home] = [
+    await signIn(room, first.personalCode),
+    await signIn(room, first.personalCode),
+  ];
+  await (await signIn(room, second.personalCode)).say({ type: 'sign-out', token: tokenOf(home) });
+  await lab.say({ type: 'sign-out', token: tokenOf(lab) });
+  expect([lab, home].map((each) => room.classroom.learnerOf(tokenOf(each))?.id)).toEqual([
+    undefined,
+    first.id,
+  ]);
+  await home.say({ type: 'resume', token: tokenOf(home) });
+  await instructor.say({ type: 'reset-code', learner: first.id });
+  expect(home.last('refused')?.reason).toBe('unknown-token');
+  expect(room.classroom.learnerOf(tokenOf(home))).toBeUndefined();
+  expect((await signIn(room, first.personalCode)).last('refused')?.reason).toBe('wrong-code');
+  expect(
+    (await signIn(room, instructor.last('learner')!.learner.personalCode)).last('joined')?.learner,
+  ).toBe(first.id);
+});
+
+test('a removed learner comes back with results and topics; an erased one leaves the log', async () => {
+  const { log, room, instructor, first } = await enrolled();
+  const browser = await signIn(room, first.personalCode);
+  await browser.say(pass);
+  await instructor.say({ type: 'remove', learner: first.id });
+  expect((await signIn(room, first.personalCode)).last('joined')).toBeUndefined();
+  expect([room.cluster.cuts, room.cluster.calls]).toEqual([[first.id], []]);
+  await room.scheduler.advance(60_000);
+  const later = await TestRoom.open(log);
+  const successor = await later.teach();
+  await successor.say({ type: 'restore', learner: first.id });
+  expect(later.classroom.learnerOf(tokenOf(browser))).toMatchObject({ passed: [`${lesson}#read`] });
+  await successor.say({ type: 'erase', learner: first.id });
+  await later.scheduler.advance(60_000);
+  expect(JSON.stringify(log.events)).not.toContain(first.id);
+});
+
+test('a renamed learner keeps the user, and gets the results of a duplicate', async () => {
+  const room = await TestRoom.open();
+  const instructor = await room.teach();
+  const { learner, personalCode } = (await room.join('Ada')).last('joined')!;
+  await instructor.say({ type: 'rename', learner, person: { id: '1', name: 'Lovelace' } });
+  await (await room.join('Ada')).say(pass);
+  await instructor.say({ type: 'merge', learner: instructor.idOf('Ada 2'), into: learner });
+  expect((await signIn(room, personalCode)).last('joined')).toMatchObject({
+    name: 'Lovelace',
+    user: 'ada',
+    passed: [`${lesson}#read`],
+  });
+  expect(await learnersOf(room)).toHaveLength(1);
+});
+
+test('a request is confirmed only after the log has it, and a refusal has its cause', async () => {
+  const { log, instructor, first } = await enrolled();
+  const request = (message: unknown) => instructor.say({ type: 'request', id: 'r', message });
+  await request({ type: 'poll', question: 'Ready?', options: ['yes'] });
+  await request({ type: 'rename', learner: first.id, person: people[1] });
+  await request({ type: 'restore', learner: 'gone' });
+  expect(instructor.all('rejected').map(({ reason }) => reason)).toEqual([
+    'invalid',
+    'number-taken',
+    'unknown-learner',
+  ]);
+  await request({ type: 'rotate' });
+  log.append = () => Promise.reject(new Error('disk full'));
+  await expect(request({ type: 'rotate' })).rejects.toThrow('disk full');
+  expect([instructor.all('stored').length, instructor.closed]).toEqual([1, []]);
+});
+
+test('Show me is recorded, except for a step that the learner has passed before', async () => {
+  const room = await TestRoom.open();
+  const ada = await room.join('Ada');
+  await ada.say(pass);
+  for (const step of ['read', 'write', 'write']) await ada.say({ type: 'show-me', lesson, step });
+  expect(await learnersOf(room)).toMatchObject([{ helped: [`${lesson}#write`] }]);
+});
+
+test('merged results do not expire with the older entry', async () => {
+  const dayMs = 86_400_000;
+  const room = await TestRoom.open(new MemoryLog(), { retentionMs: 3 * dayMs });
+  const instructor = await room.teach();
+  await room.join('Ada');
+  await room.scheduler.advance(2 * dayMs);
+  await (await room.join('Bo')).say(pass);
+  await instructor.say({
+    type: 'merge',
+    learner: instructor.idOf('Bo'),
+    into: instructor.idOf('Ada'),
+  });
+  await room.scheduler.advance(2 * dayMs);
+  expect(await learnersOf(room)).toMatchObject([{ name: 'Ada', passed: [`${lesson}#read`] }]);
+});
+
+test('a learner who joined by name takes the place of a merged roster entry', async () => {
+  const room = await TestRoom.open();
+  const instructor = await room.teach();
+  const { learner: into, personalCode } = (await room.join('Ada')).last('joined')!;
+  await instructor.say({ type: 'enrol', people: [{ id: '007', name: 'Lovelace' }] });
+  await instructor.say({ type: 'merge', learner: instructor.idOf('Lovelace'), into });
+  expect((await signIn(room, personalCode)).last('joined')).toMatchObject({
+    isEnrolled: true,
+    user: 'ada',
+  });
+  expect(await learnersOf(room)).toMatchObject([{ id: into, number: '007' }]);
+});
+
+test('a namesake without a number does not take the match of a later row', async () => {
+  const { room, instructor } = await enrolled();
+  await instructor.say({ type: 'enrol', people: [{ id: '', name: '王伟' }, ...people] });
+  expect((await learnersOf(room)).map(({ number }) => number)).toEqual(['007', '008', '']);
+});

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import { lesson, MemoryLog, TestRoom } from '../testing/test-classroom.ts';
+import type { Score } from './platform-schemas.ts';
+
+async function openCourse(log = new MemoryLog()) {
+  const room = await TestRoom.open(log);
+  const instructor = await room.teach();
+  const steps = [`${lesson}#a`, `${lesson}#b`];
+  await instructor.ask({
+    type: 'assign',
+    assignment: { id: 'a1', title: 'A', steps, points: 10, dueAtMs: null, countsHelped: false },
+  });
+  const key = instructor.last('room')!.room.launchKeys['a1']!;
+  const launch = async (subject: string, number = '') => {
+    const link = { issuer: 'i', clientId: 'c', subject, lineItem: 'https://lms.test/items/1' };
+    const launched = await room.classroom.launch({
+      key,
+      issuer: 'i',
+      subject,
+      name: '王伟',
+      number,
+      link,
+    });
+    const learner = room.browser();
+    await learner.say({ type: 'resume', token: launched!.token });
+    return learner;
+  };
+  return { room, instructor, launch };
+}
+
+test('a launch finds a learner by the platform’s id or the student number, never by the name', async () => {
+  const { instructor, launch } = await openCourse();
+  await instructor.ask({ type: 'enrol', people: [{ id: '007', name: '王伟' }] });
+  const listed = instructor.idOf('王伟');
+  const idOf = async (subject: string, number?: string) =>
+    (await launch(subject, number)).last('joined')?.learner;
+  expect(await idOf('namesake')).not.toBe(listed);
+  expect(await idOf('u1', '００７')).toBe(listed);
+  expect(await idOf('u1')).toBe(listed);
+  expect(await idOf('u2', '007')).not.toBe(listed);
+  await instructor.ask({ type: 'remove', learner: listed });
+  await expect(launch('u1')).rejects.toThrow('unknown-learner');
+});
+
+test('a grade that does not arrive is shown and sent again, also after a restart, and only once', async () => {
+  const log = new MemoryLog();
+  const { room, instructor, launch } = await openCourse(log);
+  let tries = 0;
+  room.sendScore = () => {
+    tries += 1;
+    return Promise.reject(new Error('HTTP 503'));
+  };
+  const wang = await launch('u1');
+  await room.scheduler.advance(60_000);
+  expect(tries).toBe(0);
+  await wang.say({ type: 'checked', lesson, step: 'a', passed: true, found: '' });
+  await room.scheduler.advance(120_000);
+  expect(tries).toBe(3);
+  expect(instructor.last('learner')?.learner.grades).toMatchObject([
+    { delivery: 'failed', deliveryFailure: 'HTTP 503' },
+  ]);
+  room.classroom.close();
+
+  const next = await TestRoom.open(log);
+  const scores: Score[] = [];
+  next.sendScore = async (score) => void scores.push(score);
+  const again = await next.teach();
+  await next.scheduler.advance(60_000);
+  await again.ask({
+    type: 'grade',
+    learner: again.idOf('王伟'),
+    assignment: 'a1',
+    points: 7,
+    comment: '好',
+  });
+  await next.scheduler.advance(600_000);
+  expect(scores).toMatchObject([
+    { points: 5, pointsMax: 10, comment: '' },
+    { points: 7, pointsMax: 10, comment: '好' },
+  ]);
+  expect(again.last('learner')?.learner.grades[0]?.delivery).toBe('sent');
+  expect(await again.ask({ type: 'back-up' })).not.toContain('lms.test');
+});
+
+test('a failing activity does not delay the grade of another one', async () => {
+  const { room, instructor, launch } = await openCourse();
+  const wang = await launch('u1');
+  const key = instructor.last('room')!.room.launchKeys['a1']!;
+  const link = { issuer: 'i', clientId: 'c', subject: 'u1', lineItem: 'https://lms.test/items/2' };
+  await room.classroom.launch({ key, issuer: 'i', subject: 'u1', name: '王伟', number: '', link });
+  const points: number[] = [];
+  room.sendScore = async (score) => void points.push(score.points);
+  // The activities are tried in order, so the first one fails once and then pauses.
+  const accept = room.sendScore;
+  room.sendScore = () => {
+    room.sendScore = accept;
+    return Promise.reject(new Error('HTTP 422'));
+  };
+  for (const step of ['a', 'b']) {
+    await wang.say({ type: 'checked', lesson, step, passed: true, found: '' });
+    await room.scheduler.advance(5_000);
+  }
+  expect(points).toEqual([5, 10]);
+});

@@ -1,0 +1,226 @@
+import { timingSafeEqual } from 'node:crypto';
+import type { IncomingMessage, Server } from 'node:http';
+import type { BlockList } from 'node:net';
+import { type WebSocket, WebSocketServer } from 'ws';
+import { parseJson } from '../../base/parse-json.ts';
+import type { Scheduler } from '../../base/scheduler.ts';
+import type { Classroom } from '../classroom.ts';
+import type { Rooms } from '../event-log/rooms.ts';
+import { entryMessageSchema } from '../messages/client-messages.ts';
+import { Lobby } from '../people/lobby.ts';
+import type { ClassLearner } from '../room/room-ports.ts';
+import type { BridgedCluster } from './class-cluster.ts';
+import { forward } from './forward-socket.ts';
+import { clientAddress } from './trusted-proxies.ts';
+
+export interface SocketsOptions {
+  readonly rooms: Rooms;
+  /** The class's Kafka clusters by room. */
+  readonly clusters: ReadonlyMap<number, BridgedCluster>;
+  readonly learnersMax: number;
+  /** What only the servers of this cluster know. */
+  readonly proof: string;
+  readonly scheduler: Scheduler;
+  readonly publicUrl: string | undefined;
+  readonly trustedProxies: BlockList | undefined;
+}
+
+/** A connection before its first message. */
+interface Visitor {
+  readonly socket: WebSocket;
+  readonly path: string;
+  readonly address: string;
+  readonly isForwarded: boolean;
+  /** The browser has entered, so the connection no longer counts as a visitor's. */
+  entered(): void;
+}
+
+const messageBytesMax = 65_536;
+/**
+ * The limit for unsent bytes per browser. A browser that reads too slowly is disconnected. It reconnects and gets the
+ * current state.
+ */
+const unsentBytesMax = 1_048_576;
+/** With more unsent bytes, a browser misses pictures of screens. */
+const slowBytes = 131_072;
+const pingEveryMs = 30_000;
+/** RFC 6455, section 7.4.1. */
+const unsupportedData = 1003;
+const policyViolation = 1008;
+const internalError = 1011;
+const tryAgainLater = 1013;
+
+/** Paths of the WebSockets: of the class, and of a connection to a port of its Kafka cluster. The course's path may come first. */
+const pathPattern = /\/classroom(?:\/kafka\/(\d{1,5}))?$/;
+/** The proof of a server that forwards a browser's connection, and the browser's address. */
+const forwardedHeader = 'classroom-forwarded';
+
+/** The WebSockets of a server. The first message tells the room. Another server may lead it. */
+export class ClassroomSockets {
+  readonly #options: SocketsOptions;
+  readonly #lobby: Lobby;
+  readonly #warnings = new Set<string>();
+  readonly #sockets = new WebSocketServer({
+    noServer: true,
+    maxPayload: messageBytesMax,
+    perMessageDeflate: false,
+  });
+
+  constructor(options: SocketsOptions) {
+    this.#options = options;
+    // A whole class may come back at the same moment from one address, with its labs' connections to the brokers.
+    this.#lobby = new Lobby(options.scheduler, 2 * options.learnersMax);
+  }
+
+  accept(server: Server): void {
+    server.on('upgrade', (request: IncomingMessage, socket, head) => {
+      const path = pathPattern.exec(request.url ?? '');
+      const forwardedFor = this.#forwardedFor(request);
+      if (path === null || (forwardedFor === undefined && !this.#isOurPage(request))) {
+        socket.end('HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n');
+        return;
+      }
+      this.#sockets.handleUpgrade(request, socket, head, (opened) => {
+        const address = forwardedFor ?? clientAddress(request, this.#options.trustedProxies);
+        this.#welcome(opened, path, { address, isForwarded: forwardedFor !== undefined });
+      });
+    });
+  }
+
+  close(): void {
+    for (const socket of this.#sockets.clients) socket.terminate();
+    this.#sockets.close();
+  }
+
+  /**
+   * Returns whether the request comes from a page of this server, or of one that shares the cluster. Otherwise any page
+   * that an instructor visits could control the class.
+   */
+  #isOurPage({ headers }: IncomingMessage): boolean {
+    const { origin, host } = headers;
+    if (origin === undefined || !URL.canParse(origin)) return false;
+    const { publicUrl = '' } = this.#options;
+    if (URL.canParse(publicUrl) && new URL(publicUrl).origin === origin) return true;
+    return new URL(origin).host === host || this.#options.rooms.isServer(origin);
+  }
+
+  /** Returns the address of the browser whose connection another server forwards. Undefined for other requests. */
+  #forwardedFor({ headers }: IncomingMessage): string | undefined {
+    const [proof = '', address] = String(headers[forwardedHeader] ?? '').split(' ');
+    const [given, expected] = [Buffer.from(proof), Buffer.from(this.#options.proof)];
+    const isValid = given.length === expected.length && timingSafeEqual(given, expected);
+    return isValid ? address : undefined;
+  }
+
+  #welcome(
+    socket: WebSocket,
+    [path, port]: RegExpExecArray,
+    origin: Pick<Visitor, 'address' | 'isForwarded'>,
+  ): void {
+    const visit = this.#lobby.add(origin.address, () => socket.close(policyViolation, 'no entry'));
+    socket.on('error', () => socket.terminate());
+    socket.once('close', () => visit.dispose());
+    const visitor = { ...origin, socket, path, entered: () => visit.dispose() };
+    socket.once('message', (data, isBinary) => {
+      if (isBinary) return socket.close(unsupportedData, 'text only');
+      const { rooms } = this.#options;
+      const first = String(data);
+      const room = rooms.roomOf(
+        port === undefined
+          ? entryMessageSchema.safeParse(parseJson(first)).data
+          : { type: 'resume', token: first },
+        origin.address,
+      );
+      const classroom = rooms.classroom(room);
+      if (classroom === undefined) this.#forward(visitor, room, first);
+      else if (port === undefined) this.#enterClass(visitor, classroom, first);
+      else this.#enterCluster(visitor, classroom.learnerOf(first), { room, port: Number(port) });
+    });
+  }
+
+  #enterClass(visitor: Visitor, classroom: Classroom, first: string): void {
+    if (!visitor.isForwarded) this.#tellServers(visitor.socket);
+    serve(visitor, classroom, first);
+  }
+
+  /** Tells a browser where else it finds its class if this server dies. */
+  #tellServers(socket: WebSocket): void {
+    const { servers } = this.#options.rooms;
+    if (1 < servers.length) socket.send(JSON.stringify({ type: 'servers', servers }));
+  }
+
+  #enterCluster(
+    { socket, entered }: Visitor,
+    learner: ClassLearner | undefined,
+    { room, port }: { readonly room: number; readonly port: number },
+  ): void {
+    if (learner === undefined) {
+      socket.close(policyViolation, 'unknown learner');
+      return;
+    }
+    entered();
+    this.#options.clusters.get(room)?.accept(socket, port, learner);
+  }
+
+  /** Connects a browser with the server that leads its room. */
+  #forward({ socket, path, address, isForwarded, entered }: Visitor, room: number, first: string) {
+    const leader = this.#options.rooms.leaderOf(room);
+    // Two servers may disagree for a moment. They must not forward in circles.
+    if (leader === undefined || isForwarded) {
+      return socket.close(tryAgainLater, 'another server takes over');
+    }
+    // A connection to a broker carries only Kafka's bytes.
+    if (path === '/classroom') this.#tellServers(socket);
+    entered();
+    const headers = { [forwardedHeader]: `${this.#options.proof} ${address}` };
+    const warn = (message: string): void => this.#warnOnce(message);
+    forward(socket, { url: leader.replace(/^http/, 'ws') + path, headers, first, warn });
+  }
+
+  /** Browsers retry every few seconds, so each warning is printed once. */
+  #warnOnce(message: string): void {
+    if (!this.#warnings.has(message)) process.stderr.write(`${message}\n`);
+    this.#warnings.add(message);
+  }
+}
+
+function serve({ socket, address, entered }: Visitor, classroom: Classroom, first: string): void {
+  let isAlive = true;
+  // The results of a term are one message of several megabytes. It must not count as a backlog.
+  let largestBytes = 0;
+  const connection = classroom.connect({
+    address,
+    entered,
+    get isSlow() {
+      return slowBytes < socket.bufferedAmount;
+    },
+    send(text) {
+      largestBytes = Math.max(largestBytes, Buffer.byteLength(text));
+      if (unsentBytesMax + largestBytes < socket.bufferedAmount) socket.terminate();
+      else socket.send(text);
+    },
+    close: (code, reason) => socket.close(code, reason),
+  });
+  const pings = setInterval(() => {
+    if (!isAlive) return socket.terminate();
+    isAlive = false;
+    socket.ping();
+  }, pingEveryMs);
+  socket.on('pong', () => {
+    isAlive = true;
+  });
+  const receive = (text: string) =>
+    connection.receive(text).catch((error: unknown) => {
+      process.stderr.write(`The class could not record an event: ${error}\n`);
+      socket.close(internalError, 'the event could not be recorded');
+    });
+  socket.on('message', (data, isBinary) => {
+    if (isBinary) socket.close(unsupportedData, 'text only');
+    else void receive(String(data));
+  });
+  socket.on('close', () => {
+    clearInterval(pings);
+    connection.closed();
+  });
+  void receive(first);
+}

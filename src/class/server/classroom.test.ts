@@ -1,0 +1,127 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { WebSocket } from 'ws';
+import type { ServerMessage } from '../messages/server-messages.ts';
+import { openClassroom, type RunningClassroom } from './classroom.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'classroom-'));
+const server = createServer();
+let classroom: RunningClassroom;
+let origin: string;
+
+beforeAll(async () => {
+  server.listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  classroom = await openClassroom(server, { folder });
+  // A busy machine needs longer than the default to start a broker.
+}, 60_000);
+
+afterAll(async () => {
+  await classroom.close();
+  server.close();
+  rmSync(folder, { recursive: true });
+});
+
+function connect(path = '/classroom', from: string | undefined = origin): WebSocket {
+  const socket = new WebSocket(origin.replace('http', 'ws') + path, { origin: from });
+  socket.on('error', () => undefined);
+  return socket;
+}
+
+/** Resolves with the close code. */
+async function closed(socket: WebSocket): Promise<number> {
+  const [code] = await once(socket, 'close');
+  return code as number;
+}
+
+async function joinClass(): Promise<{ readonly socket: WebSocket; readonly token: string }> {
+  const socket = connect();
+  await once(socket, 'open');
+  socket.send(JSON.stringify({ type: 'join', code: classroom.joinCode, name: 'Ada' }));
+  const [data] = await once(socket, 'message');
+  const message = JSON.parse(String(data)) as ServerMessage;
+  return { socket, token: message.type === 'joined' ? message.token : '' };
+}
+
+test.each([
+  ['another page', '/classroom', 'http://evil.example'],
+  ['another port of this machine', '/classroom', 'http://127.0.0.1:1'],
+  ['a program without an origin', '/classroom', undefined],
+  ['a page in a sandbox', '/classroom', 'null'],
+  ['another page, to the cluster', '/classroom/kafka/9092', 'http://evil.example'],
+])('a WebSocket from %s is refused', async (_, path, from) => {
+  const socket = new WebSocket(origin.replace('http', 'ws') + path, from ? { origin: from } : {});
+  const [error] = await once(socket, 'error');
+  expect(String(error)).toContain('403');
+});
+
+test.each([
+  '/',
+  '/classroom/',
+  '/classroom/kafka/',
+  '/classroom/kafka/host:9092',
+  '/classroom/../x',
+])('there is no WebSocket at %s', async (path) => {
+  const [error] = await once(connect(path), 'error');
+  expect(String(error)).toContain('403');
+});
+
+test('a frame above 64 KiB and a binary frame end the connection', async () => {
+  const { socket: large } = await joinClass();
+  large.send('x'.repeat(65_537));
+  expect(await closed(large)).toBe(1009);
+  const { socket: binary } = await joinClass();
+  binary.send(new Uint8Array(8));
+  expect(await closed(binary)).toBe(1003);
+});
+
+test('the way to the cluster needs a learner, an open cluster and one of its ports', async () => {
+  const { token } = await joinClass();
+  const answerTo = async (path: string, first: string | Uint8Array) => {
+    const socket = connect(path);
+    await once(socket, 'open');
+    socket.send(first);
+    return await closed(socket);
+  };
+  expect(await answerTo('/classroom/kafka/9092', 'nobody')).toBe(1008);
+  const [instructorToken = ''] = classroom.instructorTokens;
+  expect(await answerTo('/classroom/kafka/9092', instructorToken)).toBe(1008);
+  expect(await answerTo('/classroom/kafka/9092', new Uint8Array(16))).toBe(1003);
+  expect(await answerTo('/classroom/kafka/9092', token)).toBe(1013);
+  expect(await answerTo('/classroom/kafka/22', token)).toBe(1013);
+});
+
+test('a browser that stops reading is disconnected before its messages fill the memory', async () => {
+  const teach = { type: 'teach', token: classroom.instructorTokens[0] ?? '', name: '' } as const;
+  const slow = connect();
+  await once(slow, 'open');
+  slow.send(JSON.stringify({ ...teach, seat: 'slow' }));
+  await once(slow, 'message');
+  slow.pause();
+  const roster = Array.from({ length: 600 }, () => 'x'.repeat(100));
+  const settings = { learnersMax: 1_000, needsApproval: false, roster };
+  let seats = ['slow'];
+  // Each instructor who enters or leaves makes the server send the large settings to all instructors.
+  for (let round = 0; round < 500 && seats.includes('slow'); round += 1) {
+    const other = connect();
+    await once(other, 'open');
+    other.send(JSON.stringify({ ...teach, seat: 'other' }));
+    const message = JSON.parse(String((await once(other, 'message'))[0])) as ServerMessage;
+    if (message.type === 'teaching') seats = message.room.instructors.map(({ seat }) => seat);
+    if (round === 0) other.send(JSON.stringify({ type: 'settings', settings }));
+    other.close();
+  }
+  slow.terminate();
+  expect(seats).toEqual(['other']);
+}, 60_000);
+
+test('only the user of this machine can read the instructor’s token', () => {
+  expect(statSync(join(folder, 'instructor-token')).mode & 0o777).toBe(0o600);
+  expect(classroom.instructorTokens).toEqual([expect.stringMatching(/^[0-9a-f]{32}$/)]);
+});

@@ -1,0 +1,187 @@
+import { createHash } from 'node:crypto';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import type { Server } from 'node:http';
+import type { BlockList } from 'node:net';
+import { dirname, join, resolve, sep } from 'node:path';
+import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
+import { readProperties } from '../../base/properties.ts';
+import type { CourseConfig } from '../../course/model/course-config.ts';
+import type { FormerSteps } from '../../course/model/former-steps.ts';
+import type { VerifiedSteps } from '../../course/model/state-checks.ts';
+import { withSecurityFiles } from '../../kafka/client/connection/security-files.ts';
+import { startKafka } from '../../kafka/embedded/start-kafka.ts';
+import { Rooms, type RoomsPorts } from '../event-log/rooms.ts';
+import { linkTokenFor } from '../room/room-address.ts';
+import { classSizeMax } from '../work/work-limits.ts';
+import { type ClassBrokers, namedBrokers } from './class-brokers.ts';
+import { BridgedCluster } from './class-cluster.ts';
+import { ClassroomSockets } from './classroom-sockets.ts';
+import { serveLti } from './lti/lti-routes.ts';
+import type { LtiTool } from './lti/lti-tool.ts';
+
+export interface ClassroomServerOptions {
+  /** The folder for the instructor's token. Also holds the events if there is no `shared`. */
+  readonly folder: string;
+  /** By default, a broker in this process stores the events in `folder`. */
+  readonly shared?: SharedCluster | undefined;
+  /** An existing cluster for the class in the first room, from `readClusterConfig`. By default, ours starts. */
+  readonly cluster?: ClassBrokers | undefined;
+  /** The steps that the server checks itself, as in the site's `verified-steps.json`. */
+  readonly verifiedSteps?: VerifiedSteps;
+  /** The earlier ids of steps, by lesson. */
+  readonly formerSteps?: Readonly<Record<string, FormerSteps>>;
+  /** The languages and texts of the LTI pages, as in the site's `server-texts.json`. By default, English and Chinese. */
+  readonly texts?: CourseConfig['texts'] | undefined;
+  readonly learnersMax?: number;
+  /** The limit for each learner's topics, in MiB. The default is 256. */
+  readonly diskMb?: number | undefined;
+  /** After how many days without activity a learner is erased. By default, never. */
+  readonly retentionDays?: number | undefined;
+  /** The address that learners open. Its pages may connect even if a proxy rewrites the Host header. */
+  readonly publicUrl?: string;
+  /** The proxies whose X-Forwarded-For header counts. By default, none. */
+  readonly trustedProxies?: BlockList;
+}
+
+/** A Kafka cluster for the events. Several classroom servers can use the same one. */
+export interface SharedCluster {
+  readonly bootstrapServers: string;
+  /** The address of this server, for learners and for the other servers, such as `http://10.0.0.5:4321`. */
+  readonly url: string;
+  /** All servers need the same secret. By default, it is the instructor's token in `folder`. */
+  readonly secret?: string | undefined;
+  /** The number of classes that can run at the same time. The default is 1. */
+  readonly roomCount?: number;
+}
+
+export interface RunningClassroom {
+  /** The join code of the first room. Empty if another server leads it. */
+  readonly joinCode: string;
+  /** Opens every class, and adds classes. With one room, it is also that room's instructor's token. */
+  readonly ownerToken: string;
+  /** One for each room with which the server starts. For a room that another server leads, it is the first link's. */
+  readonly instructorTokens: readonly string[];
+  /** The addresses of all servers that share the cluster. */
+  readonly servers: readonly string[];
+  close(): Promise<void>;
+}
+
+const dayMs = 86_400_000;
+
+/**
+ * Opens a class on a server. `/classroom` accepts WebSockets only from pages of the same origin or of `publicUrl`. Anyone who can connect
+ * may try a join code. Rejects if the events cannot be read.
+ */
+export async function openClassroom(
+  server: Server,
+  options: ClassroomServerOptions,
+): Promise<RunningClassroom> {
+  const { folder, shared, verifiedSteps = {}, learnersMax = classSizeMax, diskMb = 256 } = options;
+  const { retentionDays = Number.POSITIVE_INFINITY, publicUrl, trustedProxies } = options;
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  const { network, clock, scheduler, random } = nodeProgramContext([]);
+  const ports = { network, clock, scheduler, random };
+  const secret =
+    shared?.secret ??
+    (await readOrMakeToken(join(folder, 'instructor-token'), () =>
+      Buffer.from(random.bytes(16)).toString('hex'),
+    ));
+  const kafka =
+    shared === undefined ? await startKafka({ folder: join(folder, 'kafka') }) : undefined;
+  const clusters = new Map<number, BridgedCluster>();
+  const clusterOf = (room: number) => {
+    const place =
+      room === 0 ? { folder, named: options.cluster } : { folder: join(folder, `room-${room}`) };
+    const cluster = new BridgedCluster(ports, { ...place, verifiedSteps, diskMb });
+    clusters.set(room, cluster);
+    return cluster;
+  };
+  const warn = (message: string) => void process.stderr.write(`${message}\n`);
+  const { tool, sendScore } = ltiIn(folder);
+  const rooms = await Rooms.open(
+    { ...ports, clusterOf, warn, sendScore },
+    {
+      bootstrapServers: shared?.bootstrapServers ?? kafka?.bootstrapServers ?? '',
+      topic: 'classroom',
+      retentionMs: retentionDays * dayMs,
+      roomCount: shared?.roomCount ?? 1,
+      url: shared?.url,
+      secret,
+      learnersMax,
+      formerSteps: options.formerSteps,
+    },
+  );
+  const proof = createHash('sha256').update(`server ${secret}`).digest('hex');
+  const sockets = new ClassroomSockets({
+    rooms,
+    clusters,
+    learnersMax,
+    proof,
+    scheduler,
+    publicUrl,
+    trustedProxies,
+  });
+  sockets.accept(server);
+  const closeLti = serveLti(server, { rooms, tool, publicUrl, texts: options.texts });
+  const close = async () => {
+    closeLti();
+    sockets.close();
+    await rooms.close();
+    await kafka?.stop();
+  };
+  return runningClassroom(rooms, secret, close);
+}
+
+/** Most servers have no platform, so the tool and its library are loaded when one calls. */
+function ltiIn(
+  folder: string,
+): { tool(): Promise<LtiTool> } & Required<Pick<RoomsPorts, 'sendScore'>> {
+  let loading: Promise<LtiTool> | undefined;
+  const tool = () => {
+    loading ??= import('./lti/lti-tool.ts').then(
+      (module) => new module.LtiTool(join(folder, 'lti-key.json')),
+    );
+    return loading;
+  };
+  return { tool, sendScore: async (...given) => await (await tool()).sendScore(...given) };
+}
+
+function runningClassroom(
+  rooms: Rooms,
+  secret: string,
+  close: () => Promise<void>,
+): RunningClassroom {
+  const { roomCount } = rooms;
+  const instructorTokens = Array.from({ length: roomCount }, (_, room) =>
+    roomCount === 1 ? secret : (rooms.classroom(room)?.linkToken ?? linkTokenFor(room, secret, 0)),
+  );
+  return {
+    ownerToken: secret,
+    instructorTokens,
+    get joinCode() {
+      return rooms.classroom(0)?.joinCode ?? '';
+    },
+    get servers() {
+      return rooms.servers;
+    },
+    close,
+  };
+}
+
+/** Reads a file with the settings of a Kafka client. Rejects with ConfigError or the error of a file. */
+export async function readClusterConfig(path: string): Promise<ClassBrokers> {
+  const { properties } = readProperties(await readFile(path));
+  const ports = { ...nodeProgramContext([]), cwd: resolve(dirname(path)).replaceAll(sep, '/') };
+  return namedBrokers(await withSecurityFiles(ports, properties));
+}
+
+/** Reads the token, or creates it. It stays the same after a restart, so that the instructor's page can reconnect. */
+async function readOrMakeToken(path: string, newToken: () => string): Promise<string> {
+  try {
+    return (await readFile(path, 'utf8')).trim();
+  } catch {
+    const token = newToken();
+    await writeFile(path, `${token}\n`, { mode: 0o600 });
+    return token;
+  }
+}

@@ -1,0 +1,142 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { parseCsv } from 'hucre/csv';
+import { parseTar } from 'nanotar';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
+import { startKafka } from '../../kafka/embedded/start-kafka.ts';
+import { localClientPorts } from '../../testing/local-node.ts';
+import { resultsOf, toCsv } from '../grades/class-results.ts';
+import type { LearnerView } from '../messages/server-messages.ts';
+import { classBootstrap } from '../testing/cluster-class.ts';
+import { ServedClass } from '../testing/served-class.ts';
+import { TestRoom } from '../testing/test-classroom.ts';
+import { tunnelNetwork } from '../testing/tunnel-network.ts';
+import { readHandInFile } from '../work/hand-in-file.ts';
+
+/** The tokens in the links of the stored test class. */
+const tokens = {
+  instructor: 'eee4329ab100618419f836572146a689',
+  Ada: '5a45316cd85518ac93fb725f77aad85c',
+  王伟: 'd05fa087d434be09c409497ba0827d2c',
+};
+
+function unpack(into: string, release: string): string {
+  const archive = readFileSync(new URL(`testdata/class-${release}.tar.gz`, import.meta.url));
+  for (const { name, type, data = '' } of parseTar(new Uint8Array(gunzipSync(archive)))) {
+    mkdirSync(dirname(join(into, name)), { recursive: true });
+    if (type === 'file') writeFileSync(join(into, name), data);
+  }
+  return join(into, `class-${release}`);
+}
+
+test('a class of release 999e0cc opens whole after 60 days, and its links work', async () => {
+  const now = Date.now;
+  const aheadMs = Date.parse('2027-02-24') - now();
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => now() + aheadMs);
+  onTestFinished(() => clock.mockRestore());
+  const served = new ServedClass();
+  const stored = unpack(served.folder, '999e0cc');
+  const classroom = await served.start({ folder: join(stored, 'data') });
+  expect(classroom.joinCode).toBe('EFES-AP4G');
+
+  const instructor = await served.enter({
+    type: 'teach',
+    token: tokens.instructor,
+    seat: 's',
+    name: '',
+  });
+  const { learners } = instructor.received.find((each) => each.type === 'teaching')!;
+  expect(toCsv(resultsOf(learners))).toBe(readFileSync(join(stored, 'expected.csv'), 'utf8'));
+  expect(learners.find(({ name }) => name === '王伟')).toMatchObject({
+    question: { text: '日志在哪里? Where is the log?' },
+    failure: { step: 'write', count: 1 },
+  });
+  for (const name of ['Ada', '王伟'] as const) {
+    const { received } = await served.enter({ type: 'resume', token: tokens[name] });
+    expect(received[0]).toMatchObject({ type: 'joined', name });
+  }
+
+  await instructor.until(() =>
+    instructor.received.some((each) => 'room' in each && each.room.brokers.length === 3),
+  );
+  const ada = Admin.create(
+    { ...localClientPorts(), network: tunnelNetwork(served.origin, tokens.Ada) },
+    classBootstrap,
+  );
+  const topics = await ada.listTopics().finally(() => ada.close());
+  expect(topics.map(({ name }) => name).sort()).toEqual(['ada-sales', 'ada-till']);
+  await served.stop();
+
+  // That release told Kafka to delete the events after some days.
+  const kafka = await startKafka({ folder: join(stored, 'data', 'kafka') });
+  onTestFinished(() => kafka.stop());
+  const admin = Admin.create(localClientPorts(), { 'bootstrap.servers': kafka.bootstrapServers });
+  const [configs] = await new ConfigAdmin(admin)
+    .describe([{ type: 'topic', name: 'classroom' }])
+    .finally(() => admin.close());
+  expect(configs?.find(({ name }) => name === 'retention.ms')?.value).toBe('-1');
+});
+
+/** The owner's token of the stored test server. */
+const owner = 'a49db753a7ffa987227881390e526e58';
+
+function totalsOf(learners: readonly LearnerView[]): Record<string, number> {
+  return Object.fromEntries(
+    learners.map(({ number, grades }) => [
+      number,
+      grades.reduce((sum, { points }) => sum + points, 0),
+    ]),
+  );
+}
+
+function totalsIn(gradebook: string): Record<string, number> {
+  const [, ...rows] = parseCsv(readFileSync(gradebook, 'utf8'), { typeInference: false });
+  return Object.fromEntries(rows.map(([number, , total]) => [number, Number(total)]));
+}
+
+test('the classes of release f787ccfa keep their grades, and the one correction is listed', async () => {
+  const served = new ServedClass();
+  const stored = unpack(served.folder, 'f787ccfa');
+  await served.start({ folder: join(stored, 'data') });
+  const open = async (room: number) => {
+    const entry = { type: 'teach', token: owner, seat: 's', name: '', room } as const;
+    const instructor = await served.enter(entry);
+    return { instructor, ...instructor.received.find((each) => each.type === 'teaching')! };
+  };
+  const [monday, thursday] = [await open(1), await open(2)];
+  expect(totalsOf(thursday.learners)).toEqual(totalsIn(join(stored, 'expected-thursday.csv')));
+  expect(totalsOf(monday.learners)).toEqual({
+    ...totalsIn(join(stored, 'expected-monday.csv')),
+    '0041501': 10,
+  });
+  const corrected = [...monday.learners, ...thursday.learners].flatMap(({ name, grades }) =>
+    grades.flatMap(({ corrections, recheck }) =>
+      corrections ? [[name, recheck, ...corrections]] : [],
+    ),
+  );
+  expect(corrected).toEqual([
+    ['=1+1', 'waiting', { reason: 'failureStands', before: 20, after: 10 }],
+  ]);
+  const nora = await served.enter({ type: 'sign-in', code: '1.ZNP6-R73E-DSJW' });
+  expect(nora.received[0]).toMatchObject({ type: 'joined', name: 'Nora Quill' });
+  await served.stop();
+});
+
+test('a backup and a hand-in file of release f787ccfa open', async () => {
+  const stored = unpack(new ServedClass().folder, 'f787ccfa');
+  const room = await TestRoom.open();
+  const text = readFileSync(join(stored, 'backup-monday.json'), 'utf8');
+  expect(await (await room.own()).ask({ type: 'restore-backup', text })).toBe('stored');
+  const { learners } = (await room.teach()).last('teaching')!;
+  expect(totalsOf(learners)).toEqual(totalsIn(join(stored, 'expected-monday.csv')));
+  // That backup no longer says how the earlier Re-check ended.
+  const waiting = learners.filter(({ grades }) =>
+    grades.some(({ recheck }) => recheck === 'waiting'),
+  );
+  expect(waiting.map(({ name }) => name)).toEqual(['Nora Quill', '=1+1']);
+  const handIn = readHandInFile(readFileSync(join(stored, 'hand-in-pia.json'), 'utf8'));
+  expect(handIn).toMatchObject({ number: '0041600', name: 'Pia Lindqvist' });
+});

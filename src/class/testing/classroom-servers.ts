@@ -1,0 +1,131 @@
+import { sleep } from '../../base/scheduler.ts';
+import type { TestCluster } from '../../kafka/testing/cluster.ts';
+import { Rooms } from '../event-log/rooms.ts';
+import type { EntryMessage } from '../messages/client-messages.ts';
+import { instructorTokenFor } from '../room/room-address.ts';
+import { PausableScheduler } from './pausable-scheduler.ts';
+import { lesson, RecordedCluster, TestBrowser } from './test-classroom.ts';
+
+export const secret = 'the secret of all servers';
+/** How long a browser waits for an answer before it connects again. */
+const patienceMs = 10_000;
+
+export interface TestServer {
+  readonly url: string;
+  readonly rooms: Rooms;
+  readonly scheduler: PausableScheduler;
+}
+
+/** Classroom servers on machines of their own, which share a Kafka cluster in virtual time. */
+export class ClassroomServers {
+  readonly cluster: TestCluster;
+  readonly roomCount: number;
+  readonly warnings: string[] = [];
+  readonly #servers = new Map<string, TestServer>();
+  /** Servers that browsers cannot reach. */
+  readonly #gone = new Set<string>();
+
+  constructor(cluster: TestCluster, roomCount: number) {
+    this.cluster = cluster;
+    this.roomCount = roomCount;
+  }
+
+  async start(machine: string): Promise<TestServer> {
+    const { roomCount } = this;
+    const seed = 10 + this.#servers.size;
+    const ports = this.cluster.client(machine, seed);
+    const scheduler = new PausableScheduler(ports.scheduler);
+    const warn = (message: string) => void this.warnings.push(`${machine}: ${message}`);
+    const clusterOf = () => new RecordedCluster();
+    const url = `http://${machine}`;
+    const options = { topic: 'classroom', retentionMs: 86_400_000, learnersMax: 1_000 };
+    const rooms = await Rooms.open(
+      { ...ports, scheduler, warn, clusterOf },
+      { ...options, bootstrapServers: this.cluster.bootstrap, url, roomCount, secret },
+    );
+    const server = { url, rooms, scheduler };
+    this.#servers.set(url, server);
+    this.#gone.delete(url);
+    return server;
+  }
+
+  /** Cuts the server's machine off from the brokers. Browsers still reach it. */
+  cutOff(server: TestServer): void {
+    const machine = new URL(server.url).host;
+    for (const { host } of this.cluster.nodes) this.cluster.network.cut(machine, host);
+  }
+
+  /** Stops the server in the middle of its work. It can continue after `resume`. */
+  pause(server: TestServer): void {
+    server.scheduler.pause();
+    this.cutOff(server);
+    this.#gone.add(server.url);
+  }
+
+  resume(server: TestServer): void {
+    this.cluster.network.heal();
+    server.scheduler.resume();
+    this.#gone.delete(server.url);
+  }
+
+  /** Connects a browser with the class in a room, by way of any server that it can reach. */
+  connect(room: number): TestBrowser | undefined {
+    for (const { url, rooms } of this.#servers.values()) {
+      if (this.#gone.has(url)) continue;
+      const leader = this.#servers.get(rooms.leaderOf(room) ?? '');
+      const isForwarded = leader !== undefined && !this.#gone.has(leader.url);
+      const there = isForwarded ? leader.rooms.classroom(room) : undefined;
+      const classroom = rooms.classroom(room) ?? there;
+      if (classroom !== undefined) return new TestBrowser(classroom, '10.0.0.1');
+    }
+    return undefined;
+  }
+
+  teach(room: number): Promise<TestBrowser> {
+    const token = instructorTokenFor(room, secret, this.roomCount);
+    return this.enter(room, { type: 'teach', token, seat: 'seat', name: '' });
+  }
+
+  async join(room: number, name: string): Promise<ReturningLearner> {
+    const code = (await this.teach(room)).last('teaching')?.room.code ?? '';
+    return new ReturningLearner(this, room, await this.enter(room, { type: 'join', code, name }));
+  }
+
+  /** Tries until a server lets the browser in. */
+  async enter(room: number, entry: EntryMessage): Promise<TestBrowser> {
+    for (;;) {
+      const browser = this.connect(room);
+      await browser?.say(entry).catch(() => undefined);
+      if (browser !== undefined && 0 < browser.received.length) return browser;
+      await sleep(this.cluster.scheduler, 100);
+    }
+  }
+}
+
+/** A learner whose browser repeats a check until a server has stored it. */
+export class ReturningLearner {
+  readonly #servers: ClassroomServers;
+  readonly #room: number;
+  readonly #token: string;
+  #browser: TestBrowser;
+
+  constructor(servers: ClassroomServers, room: number, browser: TestBrowser) {
+    this.#servers = servers;
+    this.#room = room;
+    this.#browser = browser;
+    this.#token = browser.last('joined')?.token ?? '';
+  }
+
+  /** Fails a check. Resolves when the failure is stored. */
+  async fail(id: string): Promise<void> {
+    const check = { type: 'checked', lesson, step: 'read', passed: false, found: '', id } as const;
+    const { scheduler } = this.#servers.cluster;
+    for (;;) {
+      const saying = this.#browser.say(check).catch(() => undefined);
+      await Promise.race([saying, sleep(scheduler, patienceMs)]);
+      if (this.#browser.all('stored').some((stored) => stored.id === id)) return;
+      const entry = { type: 'resume', token: this.#token } as const;
+      this.#browser = await this.#servers.enter(this.#room, entry);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+import { z } from 'zod';
+import {
+  CheckedFileError,
+  readCheckedFile,
+  writeCheckedFile,
+} from '../../course/model/checked-file.ts';
+import { isTimeZone } from '../grades/days-late.ts';
+import { settingsSchema } from '../messages/client-messages.ts';
+import { blobsOf } from '../people/learners.ts';
+import { learnerSchema, zoneSchema } from '../room/class-event.ts';
+import { assignmentsMax, handInBytesMax, jsonBytes } from './work-limits.ts';
+import { assignmentSchema, filesSchema, handInFilesSchema } from './work-schemas.ts';
+
+const format = 'brokerlab-class-backup';
+
+const backupSchema = z.strictObject({
+  title: z.string().max(80),
+  isLocked: z.boolean(),
+  settings: settingsSchema,
+  zone: zoneSchema.refine(({ name }) => isTimeZone(name)).optional(),
+  assignments: z.array(assignmentSchema).max(assignmentsMax),
+  learners: z
+    .array(
+      learnerSchema.extend({
+        id: z.string().regex(/^[0-9a-f]{32}$/),
+        restoredCode: z.string().regex(/^[A-Z2-9]{4}(-[A-Z2-9]{4}){2}$/),
+      }),
+    )
+    .max(10_000),
+  /** Edited files and hand-ins, by the ids in `learners`. */
+  blobs: z.record(z.string(), z.union([filesSchema, handInFilesSchema])),
+});
+
+export type Backup = z.infer<typeof backupSchema>;
+
+export function writeBackup(backup: Backup): string {
+  return writeCheckedFile(format, backup);
+}
+
+/** Throws CheckedFileError unless all of the backup can be restored. */
+export function readBackup(text: string): Backup {
+  const backup = readCheckedFile(format, backupSchema, text);
+  const { learners, blobs } = backup;
+  // Each becomes one record.
+  const isWhole =
+    [...learners, ...Object.values(blobs)].every((each) => jsonBytes(each) <= handInBytesMax) &&
+    learners.flatMap(blobsOf).every(({ id }) => Object.hasOwn(blobs, id));
+  if (!isWhole) throw new CheckedFileError('damaged');
+  return backup;
+}

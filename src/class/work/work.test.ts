@@ -1,0 +1,659 @@
+import { expect, test } from 'vitest';
+import { checksumOf } from '../../course/model/checksum.ts';
+import { clusterUserOf } from '../cluster/cluster-user.ts';
+import { assignmentGradebook } from '../grades/assignment-rows.ts';
+import { gradebookCsv } from '../grades/gradebook-files.ts';
+import { canvasGradebook, moodleGradebook } from '../grades/platform-gradebooks.ts';
+import { stakesOf } from '../grades/stakes.ts';
+import {
+  instructorToken,
+  lesson,
+  MemoryLog,
+  type TestBrowser,
+  TestRoom,
+} from '../testing/test-classroom.ts';
+import { checkedBackup } from './backup.ts';
+import { readHandInFile, writeHandInFile } from './hand-in-file.ts';
+import type { SavedLesson } from './saved-files.ts';
+
+const dayMs = 86_400_000;
+const [a, b, c] = ['a', 'b', 'c'].map((step) => `${lesson}#${step}`) as [string, string, string];
+const filesWith = (text: string) => ({ worker1: { '/home/learner/单词.ts': text } });
+const handInWith = (text: string) =>
+  ({ type: 'hand-in', assignment: 'a1', files: { [lesson]: filesWith(text) } }) as const;
+const withdrawalOf = (learner: TestBrowser) =>
+  ({
+    type: 'withdraw',
+    assignment: 'a1',
+    handIn: learner.last('grades')!.grades[0]!.handIn!.id,
+  }) as const;
+const pass = (learner: TestBrowser, step: string) =>
+  learner.say({ type: 'checked', lesson, step, passed: true, found: '' });
+
+/** Ada and Bo, and an assignment of three steps and 10 points that is due in a day. */
+async function openTerm(log = new MemoryLog()) {
+  const room = await TestRoom.open(log, {
+    retentionMs: Number.POSITIVE_INFINITY,
+    formerSteps: { [lesson]: { old: 'a' } },
+  });
+  const instructor = await room.teach();
+  const [ada, bo] = [await room.join('Ada'), await room.join('Bo')];
+  const dueAtMs = room.clock.nowMs() + dayMs;
+  const assignment = {
+    id: 'a1',
+    title: '=作业',
+    steps: [a, b, c],
+    points: 10,
+    dueAtMs,
+    countsHelped: false,
+  };
+  await instructor.ask({ type: 'assign', assignment });
+  const workOf = (name: string) => ({ learner: instructor.idOf(name), assignment: 'a1' });
+  const gradeOf = (learner: TestBrowser) => learner.last('grades')?.grades[0];
+  return { room, instructor, ada, bo, assignment, workOf, gradeOf };
+}
+
+test('files belong to their learner, and a browser cannot overwrite a version that it has not seen', async () => {
+  const { room, ada, bo } = await openTerm();
+  const home = room.browser();
+  await home.say({ type: 'sign-in', code: ada.last('joined')!.personalCode });
+  const files = filesWith('😀"字'.repeat(20_000));
+  const version = await ada.ask({ type: 'save-files', lesson, base: null, files });
+  expect(home.last('saved')?.versions).toEqual({ [lesson]: version });
+  expect(await home.ask({ type: 'save-files', lesson, base: null, files: {} })).toBe('conflict');
+  expect(await home.ask({ type: 'read-files', lesson })).toEqual({ version, files });
+  expect(await bo.ask({ type: 'read-files', lesson })).toEqual({ version: null, files: {} });
+
+  const save = (text: string) =>
+    ({ type: 'save-files', lesson, base: String(version), files: filesWith(text) }) as const;
+  const outcomes = await Promise.all([ada.ask(save('school')), home.ask(save('home'))]);
+  expect(outcomes[1]).toBe('conflict');
+  expect([...room.blobs.texts.values()]).toEqual([JSON.stringify(filesWith('school'))]);
+});
+
+test('files have limits for their paths, size and rate', async () => {
+  const { ada } = await openTerm();
+  const save = (number: number, files: SavedLesson['files'], base: string | null = null) =>
+    ada.ask({ type: 'save-files', lesson: `part/${number}`, base, files });
+  for (const path of ['/home/../etc', 'a.ts', '/a//b', '/a\n'])
+    expect(await save(0, { worker1: { [path]: '' } })).toBe('invalid');
+  expect(await save(0, filesWith('字'.repeat(90_000)))).toBe('too-large');
+  const large = filesWith('x'.repeat(262_000));
+  let version: unknown;
+  for (let number = 0; number < 16; number += 1) version = await save(number, large);
+  expect(await save(16, large)).toBe('too-large');
+  for (let count = 0; count < 16; count += 1) version = await save(15, large, String(version));
+  expect(await save(15, large, String(version))).toBe('too-fast');
+});
+
+test('the gradebook has points, lateness and sources, also after the log was rewritten', async () => {
+  const log = new MemoryLog();
+  const { room, instructor, ada, bo, assignment, workOf, gradeOf } = await openTerm(log);
+  await ada.say({ type: 'show-me', lesson, step: 'c' });
+  for (const step of ['old', 'b', 'c']) await pass(ada, step);
+  await ada.ask(handInWith('right'));
+  await pass(bo, 'a');
+  await room.scheduler.advance(2.5 * dayMs);
+  await pass(ada, 'b');
+  await pass(bo, 'b');
+  await bo.ask(handInWith('wrong'));
+  for (const [name, learner, passed] of [
+    ['Ada', ada, true],
+    ['Bo', bo, false],
+  ] as const) {
+    const results = [{ place: b, passed, found: 'no record' }];
+    await instructor.ask({
+      type: 'recheck',
+      ...workOf(name),
+      handIn: gradeOf(learner)!.handIn!.id,
+      results,
+    });
+  }
+  expect(gradeOf(bo)).toMatchObject({ points: 3.33, findings: ['no record'] });
+  await instructor.ask({ type: 'grade', ...workOf('Bo'), points: 0, comment: '@late' });
+  await room.join('Cy');
+
+  const { learners } = (
+    await (
+      await TestRoom.open(log, { formerSteps: { [lesson]: { old: 'a' } } }, room.clock)
+    ).teach()
+  ).last('teaching')!;
+  const words =
+    'number name total daysLate overridden comment verified reported helped rechecked refuted handedIn steps noHandIn overdue';
+  const labels = Object.fromEntries(words.split(' ').map((word) => [word, word])) as never;
+  const rows = assignmentGradebook(learners, {
+    assignments: [assignment],
+    labels,
+    titleOf: (place) => place.slice(-1),
+    nowMs: room.clock.nowMs(),
+    timeOf: (atMs) => `day ${(atMs - assignment.dueAtMs) / dayMs + 1}`,
+  });
+  expect(rows[0]?.slice(2, 5)).toEqual(['total (10)', '=作业 (10)', '=作业: daysLate']);
+  expect(gradebookCsv(rows).split('\r\n').slice(1)).toEqual([
+    ',Ada,6.67,6.67,0,day 0,rechecked 1 · reported 1 · helped 1,,,reported,rechecked,helped',
+    ",Bo,0,0,2,day 2.5,reported 1 · refuted 1,0,'@late,reported,refuted,",
+    ',Cy,0,0,0,noHandIn (overdue),,,,,,',
+  ]);
+});
+
+test('a learner and a projector get no grade or file of another learner', async () => {
+  const { room, instructor, ada, bo, workOf } = await openTerm();
+  const projector = room.browser();
+  await projector.say({ type: 'observe', token: instructor.last('teaching')!.observerToken });
+  await ada.ask(handInWith('secret'));
+  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 1, comment: 'secret' });
+  expect(JSON.stringify(ada.received)).toContain('secret');
+  expect(JSON.stringify([bo.received, projector.received])).not.toContain('secret');
+});
+
+test('a new hand-in ends the passed Re-check of the old one', async () => {
+  const { instructor, ada, workOf, gradeOf } = await openTerm();
+  await pass(ada, 'a');
+  await ada.ask(handInWith('first'));
+  const results = [{ place: a, passed: true, found: '' }];
+  const recheck = {
+    type: 'recheck',
+    ...workOf('Ada'),
+    handIn: gradeOf(ada)!.handIn!.id,
+    results,
+  } as const;
+  await instructor.ask(recheck);
+  await ada.ask(handInWith('second'));
+  expect(await instructor.ask(recheck)).toBe('conflict');
+  expect(gradeOf(ada)?.sources).toEqual(['reported', null, null]);
+  expect(await instructor.ask({ type: 'read-hand-in', ...workOf('Ada') })).toEqual(
+    handInWith('second').files,
+  );
+});
+
+test('a learner withdraws only the own newest hand-in, and keeps the points', async () => {
+  const log = new MemoryLog();
+  const { room, instructor, ada, bo, workOf, gradeOf } = await openTerm(log);
+  await pass(ada, 'a');
+  await ada.ask(handInWith('first'));
+  const stale = withdrawalOf(ada);
+  await ada.ask(handInWith('second'));
+  expect(await ada.ask(stale)).toBe('conflict');
+  expect(await bo.ask(withdrawalOf(ada))).toBe('conflict');
+  expect(await ada.ask(withdrawalOf(ada))).toBe('stored');
+  const withdrawn = { points: 3.33, handIn: null, withdrawnAtMs: room.clock.nowMs() };
+  expect(gradeOf(ada)).toMatchObject(withdrawn);
+  expect(room.blobs.texts.size).toBe(0);
+  expect(await instructor.ask({ type: 'read-hand-in', ...workOf('Ada') })).toBe('conflict');
+  const restarted = await (await TestRoom.open(log, {}, room.clock)).teach();
+  expect(restarted.last('teaching')?.learners[0]?.grades).toMatchObject([withdrawn]);
+  await ada.ask(handInWith('third'));
+  expect(gradeOf(ada)).not.toHaveProperty('withdrawnAtMs');
+});
+
+test('a learner cannot withdraw after a Re-check or a grade, not even by handing in again', async () => {
+  const { instructor, ada, bo, workOf, gradeOf } = await openTerm();
+  await pass(ada, 'a');
+  for (const learner of [ada, bo]) await learner.ask(handInWith('wrong'));
+  const { handIn } = withdrawalOf(ada);
+  const results = [{ place: a, passed: false, found: '' }];
+  await instructor.ask({ type: 'recheck', ...workOf('Ada'), handIn, results });
+  await instructor.ask({ type: 'grade', ...workOf('Bo'), points: 0, comment: '' });
+  await ada.ask(handInWith('still wrong'));
+  for (const learner of [ada, bo]) {
+    expect(await learner.ask(withdrawalOf(learner))).toBe('conflict');
+    expect(gradeOf(learner)?.handIn).not.toHaveProperty('mayWithdraw');
+  }
+});
+
+test('an imported file replaces a hand-in only when asked, and adds only the assignment’s steps', async () => {
+  const { room, instructor, ada, workOf, gradeOf } = await openTerm();
+  await ada.ask(handInWith('in class'));
+  const file = {
+    ...handInWith('at home'),
+    ...workOf('Ada'),
+    type: 'import-hand-in',
+    savedAtMs: room.clock.nowMs(),
+    passed: [a, b, 'other/lesson#a'] as string[],
+    helped: [b] as string[],
+  } as const;
+  await room.scheduler.advance(3 * dayMs);
+  expect(await instructor.ask({ ...file, replaces: null })).toBe('conflict');
+  expect(gradeOf(ada)?.points).toBe(0);
+  await instructor.ask({ ...file, replaces: gradeOf(ada)!.handIn!.id });
+  expect(gradeOf(ada)).toMatchObject({
+    points: 3.33,
+    daysLate: 0,
+    sources: ['reported', 'helped', null],
+  });
+  expect(instructor.last('learner')?.learner.passed).toEqual([a, b]);
+  expect(room.blobs.texts.size).toBe(1);
+});
+
+test('a merge keeps the duplicate’s work, and erasing deletes files that no learner has', async () => {
+  const { room, instructor, ada, bo, workOf } = await openTerm();
+  await bo.ask(handInWith('handed in'));
+  await bo.ask({ type: 'save-files', lesson, base: null, files: filesWith('draft') });
+  const [from, into] = [workOf('Bo').learner, workOf('Ada').learner];
+  await instructor.ask({ type: 'merge', learner: from, into });
+  await instructor.ask({ type: 'erase', learner: from });
+  expect(await ada.ask({ type: 'read-files', lesson })).toMatchObject({
+    files: filesWith('draft'),
+  });
+  expect(room.blobs.texts.size).toBe(2);
+  await instructor.ask({ type: 'unassign', assignment: 'a1' });
+  expect(await ada.ask(handInWith('late'))).toBe('unknown-assignment');
+  expect(room.blobs.texts.size).toBe(1);
+  await instructor.ask({ type: 'erase', learner: into });
+  expect(room.blobs.texts.size).toBe(0);
+});
+
+test('a damaged backup changes nothing, and a whole one never replaces a class', async () => {
+  const { room, instructor, ada } = await openTerm();
+  await ada.ask(handInWith('你好'));
+  const text = String(await instructor.ask({ type: 'back-up' }));
+  expect(await (await room.own()).ask({ type: 'restore-backup', text })).toBe('conflict');
+  const log = new MemoryLog();
+  const empty = await TestRoom.open(log);
+  const owner = await empty.own();
+  for (const damaged of [
+    '',
+    text.slice(0, -9),
+    text.replace('你', '他'),
+    text.replace('/home', '/..'),
+  ])
+    expect(await owner.ask({ type: 'restore-backup', text: damaged })).toBe('invalid');
+  expect([log.events.length, empty.blobs.texts.size]).toEqual([1, 0]);
+});
+
+test('a hand-in file is read however it is spaced, and refused with the reason otherwise', () => {
+  const file = {
+    number: '001',
+    name: '王伟',
+    savedAtMs: 1,
+    passed: [a],
+    helped: [],
+    files: handInWith('x').files,
+  };
+  const text = writeHandInFile(file);
+  expect(
+    readHandInFile(JSON.stringify(JSON.parse(text), null, '\t').replaceAll('\n', '\r\n')),
+  ).toEqual(file);
+  expect(() => readHandInFile('{}')).toThrow('foreign');
+  expect(() => readHandInFile(text.replace('001', '002'))).toThrow('damaged');
+  expect(() => readHandInFile(text.replace('"x"', `${'['.repeat(1e5)}${']'.repeat(1e5)}`))).toThrow(
+    'damaged',
+  );
+  expect(() => readHandInFile(text.replace('"version":1', '"version":2'))).toThrow('newer');
+});
+
+test('a failed Re-check stands through a new hand-in and a lab failure, until its step is judged again', async () => {
+  const { instructor, ada, workOf, gradeOf } = await openTerm();
+  const recheck = (
+    results: { place: string; passed: boolean | null; found: string }[],
+    superseded: string[] = [],
+  ) =>
+    instructor.ask({
+      type: 'recheck',
+      ...workOf('Ada'),
+      handIn: gradeOf(ada)!.handIn!.id,
+      results,
+      superseded,
+    });
+  for (const step of ['a', 'b']) await pass(ada, step);
+  await ada.ask(handInWith('broken'));
+  await recheck([a, b].map((place) => ({ place, passed: false, found: 'crash' })));
+  await ada.ask(handInWith('broken'));
+  expect(gradeOf(ada)).toMatchObject({ points: 0, recheck: 'waiting' });
+  expect(gradeOf(ada)).not.toHaveProperty('corrections');
+  await recheck([{ place: b, passed: null, found: '' }]);
+  expect(gradeOf(ada)).toMatchObject({ points: 0, recheck: 'unchecked' });
+  await recheck([{ place: b, passed: true, found: '' }], [a]);
+  expect(gradeOf(ada)).toMatchObject({ points: 6.67, sources: ['reported', 'rechecked', null] });
+  expect(gradeOf(ada)).not.toHaveProperty('recheck');
+});
+
+test('a stored merge that took away a step, and a stored day too many, are corrected and listed', async () => {
+  const log = new MemoryLog();
+  const { room, instructor, ada, bo, assignment, workOf } = await openTerm(log);
+  const dueAtMs = Date.parse('2026-10-31T20:00-04:00');
+  await instructor.ask({ type: 'assign', assignment: { ...assignment, dueAtMs } });
+  room.clock.jumpTo(Date.parse('2026-11-01T19:30-05:00'));
+  await pass(ada, 'a');
+  await bo.say({ type: 'at', lesson, step: 'a' });
+  log.events.push(
+    { type: 'helped', learner: workOf('Bo').learner, place: a },
+    { type: 'merged', learner: workOf('Ada').learner, from: workOf('Bo').learner },
+  );
+  room.clock.advance(dayMs);
+  const page = (await TestRoom.open(log, {}, room.clock)).browser();
+  await page.say({
+    type: 'teach',
+    token: instructorToken,
+    seat: 's',
+    name: '',
+    timeZone: 'America/New_York',
+  });
+  expect(page.last('teaching')?.learners[0]?.grades[0]?.corrections).toEqual([
+    { reason: 'passedAlone', before: 0, after: 3.33 },
+    { reason: 'calendarDays', before: 2, after: 1 },
+  ]);
+});
+
+test('a moved learner joins the entry on the new roster, with files and a scaled mark', async () => {
+  const { room, instructor, ada, assignment, workOf } = await openTerm();
+  await pass(ada, 'a');
+  await ada.ask(handInWith('mine'));
+  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 9, comment: '' });
+  const person = { id: '007', name: 'Ada' };
+  await instructor.ask({ type: 'rename', learner: workOf('Ada').learner, person });
+  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  const colleague = await other.teach();
+  await colleague.ask({ type: 'enrol', people: [person] });
+  await colleague.ask({ type: 'assign', assignment: { ...assignment, id: 'b2', points: 20 } });
+  const text = String(
+    await (await room.own()).ask({ type: 'move-out', learner: workOf('Ada').learner }),
+  );
+  await (await other.own()).ask({ type: 'move-in', text });
+  expect(instructor.last('room')?.room.removed).toMatchObject([{ name: 'Ada' }]);
+  expect((await other.teach()).last('teaching')?.learners).toMatchObject([
+    { passed: [a], grades: [{ assignment: 'b2', points: 18 }] },
+  ]);
+  const work = { learner: colleague.idOf('Ada'), assignment: 'b2' };
+  expect(await colleague.ask({ type: 'read-hand-in', ...work })).toEqual(handInWith('mine').files);
+});
+
+test('a learner who is on both rosters comes back with the newer work', async () => {
+  const { room, instructor, ada, assignment, workOf } = await openTerm();
+  const person = { id: '007', name: 'Ada' };
+  await instructor.ask({ type: 'rename', learner: workOf('Ada').learner, person });
+  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  const colleague = await other.teach();
+  await colleague.ask({ type: 'enrol', people: [person] });
+  await colleague.ask({ type: 'assign', assignment });
+  const adaIn = async (where: TestRoom) =>
+    (await where.teach()).last('teaching')!.learners.find(({ name }) => name === 'Ada')!;
+  const move = async (from: TestRoom, to: TestRoom) => {
+    const learner = (await adaIn(from)).id;
+    const text = String(await (await from.own()).ask({ type: 'move-out', learner }));
+    await (await to.own()).ask({ type: 'move-in', text });
+    const browser = to.browser();
+    await browser.say({ type: 'sign-in', code: (await adaIn(to)).personalCode! });
+    return browser;
+  };
+  const base = await ada.ask({ type: 'save-files', lesson, base: null, files: filesWith('old') });
+  const files = filesWith('new');
+  await ada.ask(handInWith('old'));
+  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 3, comment: '' });
+  const there = await move(room, other);
+  await there.ask({ type: 'save-files', lesson, base: String(base), files });
+  await there.ask(handInWith('new'));
+  const work = { learner: colleague.idOf('Ada'), assignment: assignment.id };
+  await colleague.ask({ type: 'grade', ...work, points: 9, comment: '' });
+  const back = await move(other, room);
+  expect(await back.ask({ type: 'read-files', lesson })).toMatchObject({ files });
+  expect((await adaIn(room)).grades).toMatchObject([{ points: 9 }]);
+  expect(await instructor.ask({ type: 'read-hand-in', ...workOf('Ada') })).toEqual({
+    [lesson]: files,
+  });
+});
+
+test('a moved learner does not get the Kafka user of a namesake', async () => {
+  const { room, workOf } = await openTerm();
+  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  await other.join('Ada');
+  const { learner } = workOf('Ada');
+  const text = String(await (await room.own()).ask({ type: 'move-out', learner }));
+  await (await other.own()).ask({ type: 'move-in', text });
+  const { learners } = checkedBackup(String(await (await other.teach()).ask({ type: 'back-up' })));
+  expect(learners.map((each) => clusterUserOf(each))).toEqual([
+    'ada',
+    `ada_${learner.slice(0, 6)}`,
+  ]);
+});
+
+test('a moved learner is told, and a grade is shown before the new class has its assignment', async () => {
+  const { room, instructor, ada, assignment, workOf } = await openTerm();
+  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 9, comment: '' });
+  const text = String(
+    await (await room.own()).ask({ type: 'move-out', learner: workOf('Ada').learner }),
+  );
+  const later = room.browser();
+  await later.say({ type: 'resume', token: ada.last('joined')!.token });
+  expect([ada, later].map((each) => each.last('refused')?.reason)).toEqual(['moved', 'moved']);
+
+  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  await (await other.own()).ask({ type: 'move-in', text });
+  const colleague = await other.teach();
+  const { learners, observerToken } = colleague.last('teaching')!;
+  expect(learners).toMatchObject([{ grades: [], transferred: [{ assignment, points: 9 }] }]);
+  const projector = other.browser();
+  await projector.say({ type: 'observe', token: observerToken });
+  expect(projector.last('observing')!.learners[0]).not.toHaveProperty('transferred');
+
+  await colleague.ask({ type: 'assign', assignment: { ...assignment, id: 'b2', points: 20 } });
+  const { grades, transferred } = colleague.last('learners')!.learners[0]!;
+  expect([grades, transferred]).toMatchObject([[{ assignment: 'b2', points: 18 }], undefined]);
+});
+
+test('a submission after a mark is flagged until the mark is saved again', async () => {
+  const { instructor, ada, workOf, gradeOf } = await openTerm();
+  const submit = () => ada.ask(handInWith('mine'));
+  const mark = () => instructor.ask({ type: 'grade', ...workOf('Ada'), points: 0, comment: '' });
+  const flags = [];
+  for (const act of [submit, mark, submit, mark]) {
+    await act();
+    flags.push(gradeOf(ada)?.handIn?.isAfterMark === true);
+  }
+  expect(flags).toEqual([false, false, true, false]);
+});
+
+test('hand-ins with identical programs share a digest, whatever their output', async () => {
+  const { room, ada, bo, gradeOf } = await openTerm();
+  const cy = await room.join('Cy');
+  for (const [learner, program, output] of [
+    [ada, 'x', '1'],
+    [bo, 'x', '2'],
+    [cy, 'y', '1'],
+  ] as const) {
+    const worker1 = { '/home/learner/A.ts': program, '/home/learner/output.txt': output };
+    await learner.ask({ type: 'hand-in', assignment: 'a1', files: { [lesson]: { worker1 } } });
+  }
+  const digests = [ada, bo, cy].map((each) => gradeOf(each)?.handIn?.digest);
+  expect(digests.map((each) => digests.indexOf(each))).toEqual([0, 0, 2]);
+});
+
+test('Show me costs the points of open steps, and the gradebook has the forms of Canvas and Moodle', async () => {
+  const { room, instructor, ada, assignment, workOf, gradeOf } = await openTerm();
+  await pass(ada, 'a');
+  const stakes = (changes: object) => stakesOf([{ ...assignment, ...changes }], [gradeOf(ada)!], 5);
+  expect(stakes({ points: 9 })).toEqual({ [b]: 3, [c]: 3 });
+  expect([stakes({ countsHelped: true }), stakes({ closesAtMs: 4 })]).toEqual([{}, {}]);
+  await instructor.ask({
+    type: 'rename',
+    learner: workOf('Ada').learner,
+    person: { id: '007', name: 'Ada' },
+  });
+  const { learners } = (await room.teach()).last('teaching')!;
+  const assignments = [{ ...assignment, title: 'Lab' }];
+  expect(canvasGradebook(learners, assignments).map(String)).toEqual([
+    'Student,ID,SIS User ID,SIS Login ID,Section,Lab',
+    'Points Possible,,,,,10',
+    'Ada,,007,,,3.33',
+    'Bo,,,,,',
+  ]);
+  const titled = ['Lab', 'Lab', 'Lab (2)', 'Final Grade'].map((title) => ({
+    ...assignment,
+    title,
+  }));
+  expect(canvasGradebook([], titled)[0]?.slice(5)).toEqual([
+    'Lab',
+    'Lab 2',
+    'Lab [2]',
+    'Final grade',
+  ]);
+  expect(moodleGradebook(learners, assignments).map(String)).toEqual([
+    'ID number,Full name,Lab,Lab (Feedback)',
+    '007,Ada,3.33,',
+  ]);
+});
+
+test('a re-checked step is as late as its submission, and a comment keeps its result', async () => {
+  const { room, instructor, ada, assignment, workOf, gradeOf } = await openTerm();
+  await instructor.ask({
+    type: 'assign',
+    assignment: { ...assignment, points: 30, latePercent: 10 },
+  });
+  for (const step of ['a', 'b']) await pass(ada, step);
+  room.clock.advance(2.5 * dayMs);
+  await ada.ask(handInWith('late'));
+  expect(gradeOf(ada)).not.toHaveProperty('recheck');
+  expect(gradeOf(ada)?.handIn).not.toHaveProperty('isOld');
+  const results = [{ place: a, passed: true, found: '' }];
+  await instructor.ask({
+    type: 'recheck',
+    ...workOf('Ada'),
+    handIn: gradeOf(ada)!.handIn!.id,
+    results,
+  });
+  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: null, comment: 'Late.' });
+  expect(gradeOf(ada)).toMatchObject({ points: 18, penalty: 2 });
+  await ada.ask(handInWith('again'));
+  expect(gradeOf(ada)).toMatchObject({
+    points: 18,
+    penalty: 2,
+    recheck: 'waiting',
+    sources: ['reported', 'reported', null],
+  });
+});
+
+test('without a due date nothing is late, and hidden grades still show which steps are open', async () => {
+  const { instructor, ada, assignment, gradeOf } = await openTerm();
+  const lenient = { ...assignment, points: 30, dueAtMs: null, countsHelped: true };
+  await instructor.ask({ type: 'assign', assignment: lenient });
+  await ada.say({ type: 'show-me', lesson, step: 'a' });
+  await pass(ada, 'a');
+  expect(gradeOf(ada)).toMatchObject({ points: 10, daysLate: 0 });
+  await instructor.ask({ type: 'assign', assignment: { ...lenient, isHidden: true } });
+  expect(gradeOf(ada)).toMatchObject({
+    points: 0,
+    sources: ['reported', null, null],
+    handIn: null,
+  });
+});
+
+test('an edit of an outdated assignment is refused, and undoes nothing', async () => {
+  const { room, instructor, assignment } = await openTerm();
+  const colleague = await room.teach();
+  const base = checksumOf(assignment);
+  await colleague.ask({ type: 'assign', assignment: { ...assignment, points: 20 }, base });
+  const stale = { type: 'assign', assignment: { ...assignment, isHidden: false }, base } as const;
+  expect(await instructor.ask(stale)).toBe('conflict');
+  expect(instructor.last('room')?.room.assignments).toEqual([{ ...assignment, points: 20 }]);
+  await colleague.ask({ type: 'unassign', assignment: assignment.id });
+  expect(await instructor.ask(stale)).toBe('unknown-assignment');
+});
+
+test('an on-time file earns a step that reached the server late, unless release 0.3.0 imported it', async () => {
+  const log = new MemoryLog();
+  const { room, instructor, ada, assignment, workOf, gradeOf } = await openTerm(log);
+  const savedAtMs = room.clock.nowMs();
+  await instructor.ask({
+    type: 'assign',
+    assignment: { ...assignment, points: 30, closesAtMs: assignment.dueAtMs },
+  });
+  room.clock.advance(2 * dayMs);
+  await pass(ada, 'a');
+  const file = { passed: [a], helped: [], savedAtMs };
+  const earlier = new MemoryLog();
+  earlier.events = [...log.events, { type: 'imported', learner: instructor.idOf('Ada'), ...file }];
+  const upgraded = await (await TestRoom.open(earlier, {}, room.clock)).teach();
+  expect(upgraded.last('teaching')?.learners[0]?.grades[0]?.points).toBe(0);
+
+  await instructor.ask({
+    type: 'import-hand-in',
+    ...workOf('Ada'),
+    ...file,
+    files: {},
+    replaces: null,
+  });
+  expect(gradeOf(ada)).toMatchObject({ points: 10, daysLate: 0 });
+});
+
+test('a merge keeps the duplicate’s earlier Show me, comment and extension', async () => {
+  const { room, instructor, ada, bo, assignment, workOf, gradeOf } = await openTerm();
+  await bo.say({ type: 'show-me', lesson, step: 'a' });
+  room.clock.advance(1_000);
+  await pass(ada, 'a');
+  await ada.ask(handInWith('mine'));
+  const dueAtMs = assignment.dueAtMs + dayMs;
+  await instructor.ask({ type: 'extend', ...workOf('Bo'), dueAtMs });
+  await instructor.ask({ type: 'grade', ...workOf('Bo'), points: 0, comment: 'No files.' });
+  await instructor.ask({
+    type: 'merge',
+    learner: instructor.idOf('Bo'),
+    into: instructor.idOf('Ada'),
+  });
+  expect(gradeOf(ada)).toMatchObject({
+    earned: 0,
+    comment: 'No files.',
+    extendedToMs: dueAtMs,
+    handIn: { isAfterMark: true },
+  });
+});
+
+test.for(['', '007'])(
+  'a moved learner with the number "%s" is not taken for a stranger',
+  async (id) => {
+    const { room, instructor, ada } = await openTerm();
+    const learner = instructor.idOf('Ada');
+    await pass(ada, 'a');
+    await instructor.ask({ type: 'rename', learner, person: { id, name: 'Ada' } });
+    const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+    await other.join('Cy');
+    await (await other.teach()).ask({ type: 'enrol', people: [{ id: '008', name: 'Di' }] });
+    const text = String(await (await room.own()).ask({ type: 'move-out', learner }));
+    await (await other.own()).ask({ type: 'move-in', text });
+    expect((await other.teach()).last('teaching')?.learners).toMatchObject([
+      { passed: [] },
+      { passed: [] },
+      { name: 'Ada', transferred: [{ points: 3.33 }] },
+    ]);
+  },
+);
+
+test('a submission stays when the next is too large, or the assignment has closed', async () => {
+  const { room, instructor, ada, assignment } = await openTerm();
+  await instructor.ask({
+    type: 'assign',
+    assignment: { ...assignment, closesAtMs: assignment.dueAtMs },
+  });
+  await ada.ask(handInWith('mine'));
+  expect(await ada.ask(handInWith('x'.repeat(800_000)))).toBe('too-large');
+  room.clock.advance(2 * dayMs);
+  expect(await ada.ask(handInWith('late'))).toBe('closed');
+  expect(await ada.ask(withdrawalOf(ada))).toBe('closed');
+});
+
+test.each([false, true])(
+  'moving back keeps work that the other class deleted (assigned again: %s)',
+  async (isAssignedAgain) => {
+    const { room, instructor, ada, assignment, workOf } = await openTerm();
+    const work = workOf('Ada');
+    await ada.ask(handInWith('mine'));
+    await instructor.ask({ type: 'grade', ...work, points: 9, comment: '' });
+    const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+    const colleague = await other.teach();
+    await colleague.ask({ type: 'assign', assignment });
+    const move = async (from: TestRoom, to: TestRoom) => {
+      const text = String(
+        await (await from.own()).ask({ type: 'move-out', learner: work.learner }),
+      );
+      await (await to.own()).ask({ type: 'move-in', text });
+    };
+    await ada.say({ type: 'checked', lesson, step: a.split('#')[1]!, passed: true, found: '' });
+    await move(room, other);
+    expect(await colleague.ask({ type: 'unassign', assignment: assignment.id })).toBe('stored');
+    if (isAssignedAgain) await colleague.ask({ type: 'assign', assignment });
+    await move(other, room);
+    expect(await instructor.ask({ type: 'read-hand-in', ...work })).toEqual(
+      handInWith('mine').files,
+    );
+    expect(instructor.last('learner')?.learner.grades).toMatchObject([{ points: 9 }]);
+  },
+);

@@ -1,0 +1,82 @@
+import type { RequestTotals } from '../../../base/telemetry.ts';
+import type { BrokerUsage, PerfSample } from './perf-sample.ts';
+
+export type Limit = 'rate' | Resource;
+type Resource = 'clientCpu' | 'brokerCpu' | 'replicas' | 'network' | 'quota' | 'disk';
+
+/** Where a run's time went. */
+export interface Diagnosis {
+  /** Undefined unless the measurements point to one limit. */
+  readonly limit: Limit | undefined;
+  /** From 0 to 1: of the requests' latency for `replicas` and `network`, otherwise of the run's time. */
+  readonly shares: Readonly<Record<Resource, number>>;
+  /** Set if nearly all of the records' latency was time in the producer's buffer. */
+  readonly bufferShare: number | undefined;
+}
+
+/** A shorter run mostly measures the tool's startup. */
+const durationMsMin = 1500;
+const dominantShare = 0.6;
+/** The limit's share must be this many times as large as each other share. */
+const leadMin = 1.5;
+
+/** Diagnoses the part of a run between two samples. Returns undefined if that is too short, or has no records. */
+export function diagnose(first: PerfSample, last: PerfSample): Diagnosis | undefined {
+  const { records, elapsedMs, rateWanted } = last.report;
+  if (elapsedMs - first.report.elapsedMs < durationMsMin || records === 0) return undefined;
+  const shares = sharesBetween(first, last);
+  const keepsRate = 0 < rateWanted && 0.9 * rateWanted <= (1000 * records) / elapsedMs;
+  return {
+    limit: keepsRate ? 'rate' : dominantOf(shares),
+    shares,
+    bufferShare: bufferShareOf(last),
+  };
+}
+
+/** Returns the resources with their shares, the largest first. */
+export function rank(shares: Diagnosis['shares']): readonly (readonly [Resource, number])[] {
+  return (Object.entries(shares) as [Resource, number][]).sort(([, a], [, b]) => b - a);
+}
+
+function dominantOf(shares: Diagnosis['shares']): Resource | undefined {
+  const [[resource, share = 0] = [], [, next = 0] = []] = rank(shares);
+  return dominantShare <= share && leadMin * next <= share ? resource : undefined;
+}
+
+function sharesBetween(first: PerfSample, last: PerfSample): Diagnosis['shares'] {
+  const { requests, waitsForReplicas } = last.report;
+  const durationMs = last.report.elapsedMs - first.report.elapsedMs;
+  const ofBrokers = (total: keyof BrokerUsage) =>
+    last.brokers.map(
+      (broker) =>
+        broker[total] - (first.brokers.find(({ pid }) => pid === broker.pid)?.[total] ?? 0),
+    );
+  const ofTime = (timesMs: readonly number[]) => Math.min(1, Math.max(0, ...timesMs) / durationMs);
+  // A client that seldom has a request in flight is not held back by its requests.
+  const requestsMs = Math.max(durationMs, totalOf(requests, 'latencySumMs'));
+  const ofRequests = (timesMs: readonly number[]) => Math.min(1, sum(timesMs) / requestsMs);
+  return {
+    clientCpu: ofTime([last.busyMs - first.busyMs]),
+    brokerCpu: ofTime(ofBrokers('busyMs')),
+    replicas: waitsForReplicas ? ofRequests(ofBrokers('replicaWaitMs')) : 0,
+    network: ofRequests(requests.map(({ host, count }) => count * (last.roundTripMs[host] ?? 0))),
+    quota: ofTime(requests.map(({ throttledMs }) => throttledMs)),
+    disk: ofTime(ofBrokers('diskWaitMs')),
+  };
+}
+
+/** A record's latency is its time in the buffer plus the latency of its request. */
+function bufferShareOf({ report }: PerfSample): number | undefined {
+  const recordMs = report.latencySumMs / report.records;
+  const requestCount = Math.max(1, totalOf(report.requests, 'count'));
+  const share = 1 - totalOf(report.requests, 'latencySumMs') / requestCount / recordMs;
+  return 20 <= recordMs && 0.8 <= share ? share : undefined;
+}
+
+function totalOf(requests: readonly RequestTotals[], name: 'count' | 'latencySumMs'): number {
+  return sum(requests.map((each) => each[name]));
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,28 @@
+import type { PerfReport } from '../../../base/telemetry.ts';
+
+/** A perf tool's report, with what the lab has measured of the tool and the brokers at that moment. */
+export interface PerfSample {
+  readonly report: PerfReport;
+  readonly process: PerfProcess;
+  /** How long the tool has been busy. */
+  readonly busyMs: number;
+  readonly brokers: readonly BrokerUsage[];
+  /** By the host of `report.requests`: the delay that the lab's network adds to a request and its response. */
+  readonly roundTripMs: Readonly<Record<string, number>>;
+}
+
+export interface PerfProcess {
+  readonly machine: string;
+  readonly pid: number;
+  readonly cwd: string;
+  readonly command: readonly string[];
+}
+
+/** Totals since the broker's start. */
+export interface BrokerUsage {
+  readonly pid: number;
+  readonly busyMs: number;
+  readonly diskWaitMs: number;
+  /** The sum over all Produce requests, which wait concurrently. */
+  readonly replicaWaitMs: number;
+}

@@ -1,0 +1,67 @@
+import { baseName } from '../../../base/paths.ts';
+import type { PerfReport } from '../../../base/telemetry.ts';
+import { parsePerfLine } from '../perf-run.ts';
+import { type ChartedRun, condense, type RunPoint } from './charted-run.ts';
+import { diagnose } from './perf-limit.ts';
+import type { PerfSample } from './perf-sample.ts';
+
+/** The rate of a shorter interval, such as the last of a run, is mostly noise. */
+const intervalMsMin = 300;
+
+/** Builds a run from the samples of one perf test. */
+export class RunRecording {
+  readonly #points: RunPoint[] = [];
+  /** Where the diagnosis starts. A consumer's wait for its group is left out. */
+  #first: PerfSample;
+  #last: PerfSample;
+
+  constructor(first: PerfSample) {
+    this.#first = first;
+    this.#last = first;
+  }
+
+  add(sample: PerfSample): void {
+    const { kind, requests, elapsedMs, records, recentLatencyMs: latency } = sample.report;
+    const before = this.#last.report;
+    this.#last = sample;
+    if (kind === 'consumer' && requests.length === 0) this.#first = sample;
+    const intervalMs = elapsedMs - before.elapsedMs;
+    if (intervalMs < (before.records === 0 ? 1 : intervalMsMin)) return;
+    const interval = [elapsedMs / 1000, (1000 * (records - before.records)) / intervalMs] as const;
+    this.#points.push(latency ? [...interval, latency.p50, latency.p99] : interval);
+  }
+
+  /** Once the test has finished, its totals are those that the tool has printed. */
+  get run(): ChartedRun {
+    const { report, process } = this.#last;
+    const [tool = '', ...args] = process.command;
+    const command = commandLine([baseName(tool), ...args]);
+    return {
+      ...(parsePerfLine(report.summary ?? '', command) ?? totalsSoFar(report, command)),
+      points: condense(this.#points),
+      diagnosis: diagnose(this.#first, this.#last),
+      recordsWanted: report.recordsWanted,
+      process,
+    };
+  }
+}
+
+/** Joins arguments so that a shell reads them back unchanged. */
+export function commandLine(args: readonly string[]): string {
+  return args
+    .map((arg) => (/^[\w.,:=/@%+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`))
+    .join(' ');
+}
+
+function totalsSoFar(report: PerfReport, command: string): ChartedRun {
+  const { kind, records, bytes, summary } = report;
+  const seconds = Math.max(1, report.elapsedMs) / 1000;
+  return {
+    kind,
+    command,
+    records,
+    recordsPerSecond: records / seconds,
+    megabytesPerSecond: bytes / seconds / 2 ** 20,
+    state: summary === undefined ? 'running' : 'stopped',
+  };
+}

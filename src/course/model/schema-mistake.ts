@@ -1,0 +1,88 @@
+import { z } from 'zod';
+import { nearestName } from '../../base/nearest-name.ts';
+
+export type KeyPath = readonly PropertyKey[];
+
+export interface Mistake {
+  readonly path: KeyPath;
+  readonly message: string;
+}
+
+type Issue = z.core.$ZodIssue;
+type JsonSchema = z.core.JSONSchema.JSONSchema;
+
+/** Says that a name is unknown, and offers the nearest valid one or all of them. */
+export function unknownName(kind: string, name: string, known: readonly string[]): string {
+  const nearest = nearestName(name, known);
+  const advice =
+    nearest === undefined ? `Valid: ${known.join(', ') || 'none'}.` : `Did you mean "${nearest}"?`;
+  return `unknown ${kind} "${name}". ${advice}`;
+}
+
+/** Returns the one mistake that an author should read first. The error must come with `reportInput`. */
+export function mistakeIn(error: z.ZodError, schema: z.ZodType): Mistake {
+  const issues = error.issues.flatMap(ofNearestChoice);
+  // A misspelled key is also a missing one.
+  const issue = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0];
+  if (issue?.code !== 'unrecognized_keys')
+    return { path: issue?.path ?? [], message: issue ? messageOf(issue) : error.message };
+  const [key = ''] = issue.keys;
+  const path = [...issue.path, key];
+  if (/\s/.test(key)) return { path: issue.path, message: colonAdvice };
+  const known = [...new Set(keysAt(z.toJSONSchema(schema, { io: 'input' }), issue.path))];
+  return {
+    path,
+    message: known.includes(key)
+      ? 'cannot be combined with the other keys here'
+      : unknownName('key', key, known),
+  };
+}
+
+const colonAdvice = 'expected a string. Quote a string that contains a colon.';
+
+function messageOf(issue: Issue): string {
+  const { input } = issue;
+  if (issue.code === 'invalid_key') return issue.issues[0]?.message ?? issue.message;
+  if (input === undefined) return 'this key is missing';
+  if (issue.code === 'invalid_value')
+    return unknownName('value', String(input), issue.values.map(String));
+  if (issue.code !== 'invalid_type') return issue.message;
+  if (issue.expected === 'string' && input?.constructor === Object) return colonAdvice;
+  return `expected ${issue.expected}, found ${JSON.stringify(input)}`;
+}
+
+/** Replaces the issue of a union by those of the choice that the author most likely meant. */
+function ofNearestChoice(issue: Issue): readonly Issue[] {
+  if (issue.code !== 'invalid_union') return [issue];
+  const distance = (issues: readonly Issue[]) =>
+    issues.reduce((sum, each) => {
+      if (0 < each.path.length || each.code === 'custom') return sum + 1;
+      return sum + (each.code === 'unrecognized_keys' ? 10 * each.keys.length : 1000);
+    }, 0);
+  const choices = issue.errors
+    .map((issues) => issues.flatMap(ofNearestChoice))
+    .sort((a, b) => distance(a) - distance(b));
+  const [nearest = []] = choices;
+  const tied = choices.filter((issues) => distance(issues) === distance(nearest));
+  const keys = new Set(tied.flatMap(onlyMissingKey));
+  if (1 < keys.size) {
+    const message = `needs one of these keys: ${[...keys].join(', ')}`;
+    return [{ code: 'custom', path: issue.path, input: issue.input, message }];
+  }
+  return nearest.map((each) => ({ ...each, path: [...issue.path, ...each.path] }));
+}
+
+function onlyMissingKey([issue, ...others]: readonly Issue[]): readonly PropertyKey[] {
+  return issue?.path.length === 1 && issue.input === undefined && others.length === 0
+    ? issue.path
+    : [];
+}
+
+function keysAt(schema: unknown, path: KeyPath): readonly string[] {
+  if (typeof schema !== 'object') return [];
+  const { anyOf, properties = {}, items, additionalProperties } = schema as JsonSchema;
+  if (anyOf !== undefined) return anyOf.flatMap((choice) => keysAt(choice, path));
+  const [key, ...rest] = path;
+  if (key === undefined) return Object.keys(properties);
+  return keysAt(properties[String(key)] ?? items ?? additionalProperties, rest);
+}

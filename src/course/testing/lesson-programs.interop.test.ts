@@ -1,0 +1,379 @@
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
+import { Producer } from '../../kafka/client/producer/producer.ts';
+import { Serdes } from '../../streams/records/serdes.ts';
+import { localClientPorts } from '../../testing/local-node.ts';
+import { findApacheKafka } from '../../testing/processes/apache-kafka.ts';
+import {
+  apacheKafkaLauncher,
+  BrokerProcess as Broker,
+  type BrokerProcess,
+  brokerlab,
+} from '../../testing/processes/broker-process.ts';
+import { projectRoot } from '../../testing/project-root.ts';
+
+// Each program of the lessons on stream processing exists in TypeScript and in Java. Both run against our broker, with
+// the same records, and have to write the same.
+
+interface Program {
+  /** The program in TypeScript. */
+  readonly file: string;
+  readonly java: string;
+  readonly outputs: readonly string[];
+  /** Records as topic, key and value, and then what the output topics have to hold, as `topic: key value`. */
+  readonly rounds: readonly {
+    readonly send: readonly (readonly [string, string | null, string | null])[];
+    readonly expected: readonly string[];
+  }[];
+}
+
+const home = '_files/all/home/learner';
+const till = `lessons/04-streams/07-tests-and-errors/${home}/till`;
+const programs: readonly Program[] = [
+  {
+    file: 'sandboxes/wordcount/WordCount.ts',
+    java: 'WordCount',
+    outputs: ['outputTopic'],
+    rounds: [
+      {
+        send: [['inputTopic', null, 'Hello Kafka, hello streams. 你好，世界 你好 Café']],
+        expected: [
+          'hello 1',
+          'kafka 1',
+          'hello 2',
+          'streams 1',
+          '你好 1',
+          '世界 1',
+          '你好 2',
+          'café 1',
+        ].map((line) => `outputTopic: ${line}`),
+      },
+    ],
+  },
+  {
+    file: 'sandboxes/wordcount/WordCountProcessor.ts',
+    java: 'WordCountProcessor',
+    outputs: ['outputTopic'],
+    rounds: [
+      {
+        send: [['inputTopic', null, '你好 Café']],
+        expected: ['outputTopic: 你好 1', 'outputTopic: café 1'],
+      },
+    ],
+  },
+  {
+    file: `lessons/04-streams/01-batch-and-stream/${home}/visits/Visits.ts`,
+    java: 'Visits',
+    outputs: ['page-views', 'unique-visitors'],
+    rounds: [
+      {
+        send: [
+          ['visits', 'ann', '/home'],
+          ['visits', 'bob', '/home'],
+        ],
+        expected: [
+          'page-views: /home 1 views',
+          'page-views: /home 2 views',
+          'unique-visitors: /home 1 visitors',
+          'unique-visitors: /home 2 visitors',
+        ],
+      },
+    ],
+  },
+  {
+    file: `lessons/04-streams/03-streams-and-tables/${home}/customers/Customers.ts`,
+    java: 'Customers',
+    outputs: ['city-names', 'city-customers', 'deliveries'],
+    rounds: [
+      {
+        send: [
+          ['customers', 'ann', 'paris'],
+          ['customers', 'bob', 'paris'],
+        ],
+        expected: [
+          'city-names: paris named 1 times',
+          'city-names: paris named 2 times',
+          'city-customers: paris 1 customers',
+          'city-customers: paris 2 customers',
+        ],
+      },
+      {
+        send: [['customers', 'ann', 'rome']],
+        expected: [
+          'city-names: rome named 1 times',
+          'city-customers: paris 1 customers',
+          'city-customers: rome 1 customers',
+        ],
+      },
+      { send: [['orders', 'ann', 'shoes']], expected: ['deliveries: ann shoes to rome'] },
+      { send: [['customers', 'bob', null]], expected: ['city-customers: paris 0 customers'] },
+    ],
+  },
+  {
+    file: `lessons/04-streams/05-windows/${home}/sales/Sales.ts`,
+    java: 'Sales',
+    outputs: ['sales-per-minute'],
+    rounds: [
+      {
+        send: [
+          ['sales', null, '10:00:10 tea'],
+          ['sales', null, '10:00:50 tea'],
+          ['sales', null, '10:01:05 tea'],
+          ['sales', null, '10:00:55 tea'],
+          ['sales', null, '10:01:06 tea'],
+        ],
+        expected: [
+          'sales-per-minute: 10:00 tea 1 sold',
+          'sales-per-minute: 10:00 tea 2 sold',
+          'sales-per-minute: 10:01 tea 1 sold',
+          'sales-per-minute: 10:01 tea 2 sold',
+        ],
+      },
+    ],
+  },
+  {
+    file: `lessons/04-streams/06-aggregations-and-joins/${home}/checkout/Checkout.ts`,
+    java: 'Checkout',
+    outputs: ['spending', 'paid'],
+    rounds: [
+      {
+        send: [
+          ['orders', 'o1', '10:00:00 ann 30'],
+          ['orders', 'o2', '10:01:00 ann 50'],
+        ],
+        expected: ['spending: ann 1 orders, 30 yuan', 'spending: ann 2 orders, 80 yuan'],
+      },
+      {
+        send: [
+          ['payments', 'o1', '10:05:00'],
+          ['payments', 'o1', '10:06:00'],
+          ['payments', 'o2', '10:40:00'],
+        ],
+        expected: ['paid: o1 10:00:00 ann 30', 'paid: o1 10:00:00 ann 30'],
+      },
+      {
+        send: [
+          ['payments', 'o3', '10:42:00'],
+          ['orders', 'o3', '10:41:00 bob 20'],
+        ],
+        expected: ['paid: o3 10:41:00 bob 20', 'spending: bob 1 orders, 20 yuan'],
+      },
+    ],
+  },
+  {
+    file: `${till}/Till.ts`,
+    java: 'Till',
+    outputs: ['bills'],
+    rounds: [
+      {
+        send: [
+          ['carts', 'ann', '{"yuan":30}'],
+          ['carts', 'cat', '{"yuan":120}'],
+        ],
+        expected: ['bills: ann 30 yuan', 'bills: cat 110 yuan'],
+      },
+    ],
+  },
+  {
+    file: `lessons/04-streams/06-state/${home}/counter/Counter.ts`,
+    java: 'Counter',
+    outputs: ['colour-counts'],
+    rounds: [
+      {
+        send: [
+          ['colours', null, 'red'],
+          ['colours', null, 'red'],
+        ],
+        expected: ['colour-counts: red 1 times', 'colour-counts: red 2 times'],
+      },
+    ],
+  },
+  {
+    file: `lessons/04-streams/07-exactly-once/${home}/payments/Payments.ts`,
+    java: 'Payments',
+    outputs: ['balances'],
+    rounds: [
+      {
+        send: [
+          ['payments', 'ann', '10'],
+          ['payments', 'ann', '5'],
+        ],
+        expected: ['balances: ann 10 yuan', 'balances: ann 15 yuan'],
+      },
+    ],
+  },
+  {
+    file: `lessons/04-streams/08-beyond/${home}/export/Export.ts`,
+    java: 'Export',
+    outputs: ['word-counts'],
+    rounds: [
+      {
+        send: [['sentences', null, 'To be, to be.']],
+        expected: [
+          'word-counts: to {"word":"to","count":1}',
+          'word-counts: be {"word":"be","count":1}',
+          'word-counts: to {"word":"to","count":2}',
+          'word-counts: be {"word":"be","count":2}',
+        ],
+      },
+    ],
+  },
+];
+
+const javaProject = join(projectRoot, 'sandboxes', 'java-streams');
+const libraries = join(projectRoot, '.cache', 'java-streams');
+const javaProblem = compileJava();
+const classPath = [join(javaProject, 'target', 'classes'), join(libraries, '*')].join(':');
+const kafka = findApacheKafka({ fetch: false });
+let folder: string;
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'lesson-programs-'));
+  symlinkSync(
+    join(projectRoot, 'sandboxes', 'wordcount', 'node_modules'),
+    join(folder, 'node_modules'),
+  );
+  cpSync(join(projectRoot, till), folder, { recursive: true });
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+describe.each(programs)('$java', ({ file, java, outputs, rounds }) => {
+  test('in TypeScript', async () => {
+    const path = join(folder, `${java}.ts`);
+    copyFileSync(join(projectRoot, file), path);
+    await checkProgram(['node', '--import', 'brokerlab/typescript', path], { outputs, rounds });
+  });
+
+  test.skipIf(javaProblem !== undefined)(`in Java ${javaProblem ?? ''}`, async () => {
+    await checkProgram(['java', '-cp', classPath, `course.${java}`], { outputs, rounds });
+  });
+});
+
+// Each start of Apache Kafka takes a while, so these two stand for the others.
+test
+  .skipIf('reason' in kafka)
+  .each(programs.filter(({ java }) => ['Checkout', 'Till'].includes(java)))(
+  '$java in TypeScript on Apache Kafka',
+  async ({ file, java, outputs, rounds }) => {
+    if ('reason' in kafka) return;
+    const path = join(folder, `${java}.ts`);
+    copyFileSync(join(projectRoot, file), path);
+    const command = ['node', '--import', 'brokerlab/typescript', path];
+    await checkProgram(command, { outputs, rounds }, apacheKafkaLauncher(kafka));
+  },
+);
+
+describe('the tests of Till', () => {
+  const run = (command: string, ...args: string[]) =>
+    spawnSync(command, args, { cwd: folder, encoding: 'utf8' });
+
+  test('find the lesson’s mistake in TypeScript', () => {
+    const { stdout } = run('node', '--import', 'brokerlab/typescript', 'tests.ts');
+    expect(stdout).toMatch(/^FAIL {2}exactly 100 yuan.*^2 passed, 1 failed$/ms);
+  });
+
+  test.skipIf(javaProblem !== undefined)('pass in Java', () => {
+    const { status, stdout } = run('java', '-cp', classPath, 'course.TillTests');
+    expect({ status, stdout }).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('ok    90 yuan'),
+    });
+  });
+});
+
+/** Why the programs cannot run in Java here, if so. */
+function compileJava(): string | undefined {
+  if (spawnSync('java', ['-version']).status !== 0) return '(there is no Java here)';
+  mkdirSync(libraries, { recursive: true });
+  const goals = ['compile', 'dependency:copy-dependencies', `-DoutputDirectory=${libraries}`];
+  const result = spawnSync('mvn', ['-q', '-B', '-f', join(javaProject, 'pom.xml'), ...goals]);
+  if (result.error !== undefined) return '(there is no Maven here)';
+  if (result.status !== 0 && /COMPILATION/.test(String(result.stdout))) {
+    throw new SyntaxError(String(result.stdout));
+  }
+  return result.status === 0 ? undefined : '(Maven could not fetch Kafka Streams)';
+}
+
+/** Runs a program on a broker of its own and compares what it writes after each round. */
+async function checkProgram(
+  [command = '', ...args]: readonly string[],
+  { outputs, rounds }: Pick<Program, 'outputs' | 'rounds'>,
+  launcher = brokerlab,
+): Promise<void> {
+  const broker = await Broker.start(launcher, { 'group.initial.rebalance.delay.ms': '0' });
+  let program: ChildProcess | undefined;
+  try {
+    const inputs = rounds.flatMap(({ send }) => send.map(([topic]) => topic));
+    await createTopics(broker, [...new Set([...inputs, ...outputs])]);
+    program = spawn(command, args, {
+      cwd: folder,
+      env: { ...process.env, BOOTSTRAP_SERVERS: broker.bootstrap },
+      stdio: 'ignore',
+    });
+    const reader = new OutputReader(broker, outputs);
+    for (const { send, expected } of rounds) {
+      await produce(broker, send);
+      expect(await reader.read(expected.length)).toEqual([...expected].sort());
+    }
+    await reader.close();
+  } finally {
+    program?.kill('SIGKILL');
+    await broker.dispose();
+  }
+}
+
+async function createTopics({ bootstrap }: BrokerProcess, names: readonly string[]) {
+  const admin = Admin.create(localClientPorts(), { 'bootstrap.servers': bootstrap });
+  for (const name of names) {
+    await admin.createTopic({ name, partitionCount: 1, replicationFactor: 1, configs: {} });
+  }
+  admin.close();
+}
+
+async function produce(
+  { bootstrap }: BrokerProcess,
+  records: Program['rounds'][number]['send'],
+): Promise<void> {
+  const producer = new Producer(localClientPorts(), { 'bootstrap.servers': bootstrap });
+  const bytes = (text: string | null) => (text === null ? null : new TextEncoder().encode(text));
+  for (const [topic, key, value] of records) {
+    await producer.sendAndWait({ topic, key: bytes(key), value: bytes(value) });
+  }
+  await producer.close();
+}
+
+/** Reads the output topics. The order between topics is left to chance, so a round's lines are sorted. */
+class OutputReader {
+  readonly #consumer: Consumer;
+
+  constructor({ bootstrap }: BrokerProcess, topics: readonly string[]) {
+    this.#consumer = new Consumer(localClientPorts(), { 'bootstrap.servers': bootstrap });
+    this.#consumer.assign(topics.map((topic) => ({ topic, partition: 0 })));
+    this.#consumer.seekTo('earliest');
+  }
+
+  async read(count: number): Promise<readonly string[]> {
+    const lines: string[] = [];
+    while (lines.length < count) {
+      for (const { topic, records } of await this.#consumer.poll(60_000)) {
+        for (const { key, value } of records) lines.push(`${topic}: ${shown(key)} ${shown(value)}`);
+      }
+    }
+    return lines.sort();
+  }
+
+  async close(): Promise<void> {
+    await this.#consumer.close();
+  }
+}
+
+/** Text, or a count of eight bytes: its first byte is 0, which no text of these programs has. */
+function shown(bytes: Uint8Array | null): string {
+  if (bytes?.length !== 8 || bytes[0] !== 0) return new TextDecoder().decode(bytes ?? undefined);
+  return String(Serdes.Long().deserializer().deserialize('', bytes));
+}

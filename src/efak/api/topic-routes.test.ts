@@ -1,0 +1,58 @@
+import { expect, test, vi } from 'vitest';
+import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
+import { ClusterAdmin } from '../collect/cluster-admin.ts';
+import { startWithOrders } from '../testing/orders-scenario.ts';
+
+const topic = '/api/clusters/cluster1/topics/orders';
+
+test('a missing value and null are sent as empty text, and a tombstone only on request', async () => {
+  const { efak } = await startWithOrders();
+  await efak.fetch('POST', `${topic}/records`, { key: 'gone' });
+  await efak.fetch('POST', `${topic}/records`, { key: 'gone', value: null });
+  await efak.fetch('POST', `${topic}/records`, { key: 'gone', tombstone: true });
+  const { messages } = await efak.json('GET', `${topic}/messages?search=gone&from=earliest`);
+  expect(messages).toMatchObject([
+    { value: { text: '' } },
+    { value: { text: '' } },
+    { value: null },
+  ]);
+});
+
+test('a search finds text that JSON has escaped, but not an escaped backslash', async () => {
+  const { efak } = await startWithOrders();
+  for (const city of ['北京', '\\u5317\\u4EAC', '\\\\u5317\\u4eac'])
+    await efak.fetch('POST', `${topic}/records`, { value: `{"city":"${city}"}` });
+  expect(await efak.json('GET', `${topic}/messages?search=北京`)).toMatchObject({ matched: 2 });
+});
+
+test('a topic has its partitions when its settings are denied', async () => {
+  const { efak } = await startWithOrders();
+  const { partitions } = await efak.json('GET', topic);
+  vi.spyOn(ClusterAdmin.prototype, 'configs').mockRejectedValue(
+    new BrokerError('TOPIC_AUTHORIZATION_FAILED'),
+  );
+  expect(await efak.json('GET', topic)).toEqual({ name: 'orders', partitions, configs: [] });
+});
+
+test('a search ignores the bytes of a number, and finds an escaped slash', async () => {
+  const { efak } = await startWithOrders();
+  for (const value of ['\0\0\0Z', '"a\\/b"'])
+    await efak.fetch('POST', `${topic}/records`, { value });
+  for (const [query, matched] of Object.entries({
+    'Z&value=int32': 0,
+    '90&value=int32': 1,
+    'a/b': 1,
+  }))
+    expect(await efak.json('GET', `${topic}/messages?search=${query}`), query).toMatchObject({
+      matched,
+    });
+});
+
+test('a record with a wrong partition or wrong headers is refused', async () => {
+  const { efak } = await startWithOrders();
+  const send = (fields: object) => efak.json('POST', `${topic}/records`, fields);
+  expect(await send({ partition: 1 })).toEqual({ message: 'orders has no partition 1' });
+  for (const headers of ['a=b', [['', 'b']], { a: 1 }])
+    expect(await send({ headers })).toEqual({ message: expect.stringContaining('headers') });
+  expect(await send({ partition: 0, headers: { a: null } })).toEqual({ partition: 0, offset: 10 });
+});

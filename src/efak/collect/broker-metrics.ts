@@ -1,0 +1,119 @@
+import type { NamedSample } from '../../base/http/prometheus-text.ts';
+import { type Kpi, type KpiId, kpiIds, kpis } from './kpis.ts';
+import { RateMeter } from './rate-meter.ts';
+
+/** What a broker reports about itself. A value that it does not measure is missing. */
+export interface BrokerMetrics {
+  /** Host and port of the metrics. */
+  readonly source: string;
+  /** Why the last read failed. Undefined if it worked. */
+  readonly problem: string | undefined;
+  readonly kpis: Readonly<Partial<Record<KpiId, number>>>;
+  /** Those that move records first, then the most frequent ones. */
+  readonly requests: readonly RequestTimes[];
+}
+
+/** How long one kind of request takes, from its arrival to its response, in milliseconds. */
+export interface RequestTimes {
+  /** Kafka's name, such as `Produce` or `FetchConsumer`. */
+  readonly request: string;
+  readonly perSecond: number | undefined;
+  readonly p50: number | undefined;
+  readonly p95: number | undefined;
+  readonly p99: number | undefined;
+}
+
+const requestsPrefix = 'kafka_network_requestmetrics_';
+const requestsMax = 12;
+const mainRequests = ['Produce', 'FetchConsumer', 'FetchFollower'];
+const wanted =
+  /^(kafka_(server_(brokertopicmetrics|replicamanager)|controller_kafkacontroller|network_requestmetrics_(requests|totaltimems|count|\d\dthpercentile))|process|java_lang_operatingsystem)[_{]/i;
+
+/**
+ * True for the lines that `MetricsInterpreter` uses. A large broker has 100,000 others, most of them
+ * about single partitions.
+ */
+export function isWanted(line: string): boolean {
+  return wanted.test(line);
+}
+
+/** Computes the KPIs of one broker from its metrics. Keeps the last totals, to compute rates. */
+export class MetricsInterpreter {
+  readonly #rates = new RateMeter();
+
+  /** `monotonicMs` is the time of the read. */
+  take(
+    samples: readonly NamedSample[],
+    monotonicMs: number,
+  ): Pick<BrokerMetrics, 'kpis' | 'requests'> {
+    const values = new Map<string, number>();
+    for (const { name, labels, value } of samples.map(withUsualName)) {
+      if (Number.isNaN(value)) continue;
+      const key = keyOf(name.toLowerCase(), labels);
+      if (key !== undefined) values.set(key, (values.get(key) ?? 0) + value);
+    }
+    const rates = this.#rates.take(monotonicMs, values);
+    const known = kpiIds.flatMap((id) => {
+      const value = valueOfKpi(kpis[id], values, rates);
+      return value === undefined ? [] : [[id, value] as const];
+    });
+    return { kpis: Object.fromEntries(known), requests: requestsOf(values, rates) };
+  }
+}
+
+/**
+ * Renames a sample of a JMX exporter without rules, such as
+ * `kafka_server_ReplicaManager_Value{name="UnderReplicatedPartitions"}`, as its rules for Kafka do.
+ */
+function withUsualName(sample: NamedSample): NamedSample {
+  const { name: bean, ...labels } = sample.labels;
+  const [, type, percent] =
+    /^(kafka_\w+?)_(?:count(?:_total)?|value|(\d\d)thpercentile)$/i.exec(sample.name) ?? [];
+  if (type === undefined || bean === undefined) return sample;
+  const name = `${type}_${String(bean).replace(/PerSec$/, '_total')}`;
+  if (percent === undefined) return { ...sample, name, labels };
+  return bean === 'TotalTimeMs'
+    ? { ...sample, name, labels: { ...labels, quantile: `0.${percent}` } }
+    : sample;
+}
+
+/** Returns a name for the sample. Undefined for samples about single topics. */
+function keyOf(name: string, labels: NamedSample['labels']): string | undefined {
+  const { request, quantile } = labels;
+  if (request !== undefined) {
+    const kind = name.startsWith(`${requestsPrefix}requests`) ? 'count' : quantile;
+    // Without a quantile, it is the number of measured times.
+    return kind === undefined ? undefined : `${kind} ${request}`;
+  }
+  return Object.keys(labels).length === 0 ? name : undefined;
+}
+
+function valueOfKpi(
+  { metrics, factor = 1 }: Kpi,
+  values: ReadonlyMap<string, number>,
+  rates: ReadonlyMap<string, number>,
+): number | undefined {
+  const name = metrics.find((each) => values.has(each));
+  if (name === undefined) return undefined;
+  const value = (name.endsWith('_total') ? rates : values).get(name);
+  return value === undefined ? undefined : value * factor;
+}
+
+function requestsOf(
+  values: ReadonlyMap<string, number>,
+  rates: ReadonlyMap<string, number>,
+): readonly RequestTimes[] {
+  const names = [...values.keys()].flatMap((key) => /^count (.+)$/.exec(key)?.[1] ?? []);
+  const rankOf = (name: string) =>
+    mainRequests.includes(name) ? Infinity : (values.get(`count ${name}`) ?? 0);
+  return names
+    .toSorted((a, b) => (rankOf(a) === rankOf(b) ? 0 : rankOf(b) - rankOf(a)))
+    .slice(0, requestsMax)
+    .map((request) => ({
+      request,
+      perSecond: rates.get(`count ${request}`),
+      p50: values.get(`0.50 ${request}`),
+      p95: values.get(`0.95 ${request}`),
+      p99: values.get(`0.99 ${request}`),
+    }));
+}

@@ -1,0 +1,138 @@
+import type { DecodedRecord } from '../../kafka/protocol/records/record-iterator.ts';
+import type { TopicQuery } from './compile-query.ts';
+import { compare, evaluate, type Row, toTruth, type Value } from './expression.ts';
+import { RecordRow } from './record-row.ts';
+
+export interface QueryTable {
+  readonly columns: readonly string[];
+  /** Whole numbers beyond 2^53 are texts here, because readers of JSON would round them. */
+  readonly rows: readonly (readonly Value[])[];
+  /** True if rows were left out for the size of the result, and not for LIMIT. */
+  readonly hasMoreRows: boolean;
+}
+
+/** Limits of one query. Records beyond them are not read, and the result says so. */
+export const queryLimits = {
+  records: 200_000,
+  /** The records that match WHERE are kept until the end, to sort and group them. */
+  matchedBytes: 67_108_864,
+  rows: 1_000,
+  cellLength: 16_384,
+  resultLength: 4_194_304,
+};
+
+/** Runs a query on records that the caller reads. */
+export class RunningQuery {
+  /** The number of records that were read. */
+  scanned = 0;
+  readonly #query: TopicQuery;
+  readonly #matched: Row[] = [];
+  #matchedBytes = 0;
+
+  constructor(query: TopicQuery) {
+    this.#query = query;
+  }
+
+  /** Returns false if no more records are needed or allowed. */
+  take(partition: number, records: readonly DecodedRecord[]): boolean {
+    const { where } = this.#query;
+    for (const record of records) {
+      this.scanned += 1;
+      const row = new RecordRow(partition, record);
+      if (where !== undefined && toTruth(evaluate(where, [row])) !== true) continue;
+      this.#matched.push(row);
+      this.#matchedBytes += row.sizeBytes;
+    }
+    return (
+      !this.hasEnough &&
+      this.scanned < queryLimits.records &&
+      this.#matchedBytes <= queryLimits.matchedBytes
+    );
+  }
+
+  /** Whether LIMIT is reached and further records cannot change the result. */
+  get hasEnough(): boolean {
+    const { limit = Infinity, skip, groupBy, orderBy, isDistinct } = this.#query;
+    const needsAll = groupBy !== undefined || 0 < orderBy.length || isDistinct;
+    return !needsAll && Math.min(limit, queryLimits.rows + 1) + skip <= this.#matched.length;
+  }
+
+  result(): QueryTable {
+    const { columns, having, orderBy, isDistinct, skip, limit = Infinity } = this.#query;
+    const groups = this.#groups().filter(
+      (group) => having === undefined || toTruth(evaluate(having, group)) === true,
+    );
+    const sortable = groups.map((group) => ({
+      group,
+      sortedBy: orderBy.map(({ expression }) => evaluate(expression, group)),
+    }));
+    const sorted = sortable.toSorted((a, b) => this.#order(a.sortedBy, b.sortedBy));
+    const valuesOf = ({ group }: { readonly group: readonly Row[] }) =>
+      columns.map(({ expression }) => evaluate(expression, group));
+    const end = skip + Math.min(limit, queryLimits.rows + 1);
+    const rows = isDistinct
+      ? distinct(sorted.map(valuesOf)).slice(skip, end)
+      : sorted.slice(skip, end).map(valuesOf);
+    const shown = withinLength(rows.slice(0, queryLimits.rows).map((row) => row.map(shortened)));
+    return {
+      columns: columns.map(({ name }) => name),
+      rows: shown,
+      hasMoreRows: shown.length < rows.length,
+    };
+  }
+
+  /** Without GROUP BY, each record is a group of its own. */
+  #groups(): readonly (readonly Row[])[] {
+    const { groupBy } = this.#query;
+    if (groupBy === undefined) return this.#matched.map((row) => [row]);
+    if (groupBy.length === 0) return [this.#matched];
+    const groups = new Map<string, Row[]>();
+    for (const row of this.#matched) {
+      const key = keyOf(groupBy.map((each) => evaluate(each, [row])));
+      const group = groups.get(key);
+      if (group === undefined) groups.set(key, [row]);
+      else group.push(row);
+    }
+    return [...groups.values()];
+  }
+
+  #order(a: readonly Value[], b: readonly Value[]): number {
+    for (const [index, { isDescending }] of this.#query.orderBy.entries()) {
+      const order = orderOf(a[index] ?? null, b[index] ?? null, isDescending);
+      if (order !== 0) return order;
+    }
+    return 0;
+  }
+}
+
+/** Unknown values come last, in both directions. */
+function orderOf(a: Value, b: Value, isDescending: boolean): number {
+  if (a === null || b === null) return Number(a === null) - Number(b === null);
+  const order = compare(a, b) ?? 0;
+  return isDescending ? -order : order;
+}
+
+function keyOf(values: readonly Value[]): string {
+  return JSON.stringify(
+    values.map((value) => (typeof value === 'bigint' ? [String(value)] : value)),
+  );
+}
+
+function shortened(value: Value): Value {
+  if (typeof value === 'bigint') return String(value);
+  const isLong = typeof value === 'string' && queryLimits.cellLength < value.length;
+  return isLong ? `${value.slice(0, queryLimits.cellLength)}…` : value;
+}
+
+function distinct(rows: readonly (readonly Value[])[]): readonly (readonly Value[])[] {
+  return [...new Map(rows.map((row) => [keyOf(row), row])).values()];
+}
+
+function withinLength(rows: readonly (readonly Value[])[]): readonly (readonly Value[])[] {
+  let length = 0;
+  const end = rows.findIndex((row) => {
+    length += row.reduce<number>((sum, value) => sum + String(value).length, 0);
+    return queryLimits.resultLength < length;
+  });
+  return end < 0 ? rows : rows.slice(0, end);
+}

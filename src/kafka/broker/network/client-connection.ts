@@ -1,0 +1,321 @@
+import type { Connection, NetworkError } from '../../../base/network.ts';
+import type { Scheduler } from '../../../base/scheduler.ts';
+import { DecodeError } from '../../protocol/errors.ts';
+import { FrameError, FrameSplitter } from '../../protocol/frame-splitter.ts';
+import type { ReceivedRequest, RequestMetrics } from '../metrics/request-metrics.ts';
+import { anonymous, type KafkaPrincipal, userPrincipal } from '../security/principal.ts';
+import type { ClientInfo } from './request-context.ts';
+import type { FrameRouter, Reply } from './request-router.ts';
+
+export interface ClientConnectionOptions {
+  readonly router: FrameRouter;
+  readonly scheduler: Scheduler;
+  readonly listenerName: string;
+  readonly connectionId: string;
+  readonly frameBytesMax: number;
+  readonly metrics: RequestMetrics;
+  nowMs(): number;
+  /** Logs errors, and why the server closes a connection. */
+  log(level: 'INFO' | 'WARN' | 'ERROR', message: string, error?: unknown): void;
+  onClosed(connection: ClientConnection): void;
+}
+
+/** How many requests may wait for the current one before the connection stops reading. */
+const waitingFramesMax = 16;
+const waitingBytesMax = 4_194_304;
+/** How long a connection may process requests, in milliseconds, before other connections get their turn. */
+const turnMs = 8;
+/** How many Produce requests of one connection may wait for followers at the same time. */
+const unsentMax = 16;
+const produceApiKey = 0;
+
+interface Waiting {
+  readonly frame: Uint8Array;
+  readonly request: ReceivedRequest;
+}
+
+/** A request whose response is not sent yet. `reply` is undefined until the response is ready. */
+interface Unsent {
+  readonly request: ReceivedRequest;
+  reply: Reply | undefined;
+}
+
+/**
+ * One client's connection. It handles one request at a time and responds in order, like Kafka with its muted channels.
+ * Further requests wait in a short queue. When the queue is full, the connection stops reading.
+ *
+ * There is one exception: a Produce request is handled while earlier Produce requests still wait for followers
+ * (acks=all). Records and responses keep their order.
+ */
+export class ClientConnection implements ClientInfo {
+  readonly connectionId: string;
+  readonly clientHost: string;
+  readonly listenerName: string;
+  principal: KafkaPrincipal;
+  softwareName = 'unknown';
+  softwareVersion = 'unknown';
+  isFollower = false;
+  lastActiveMs: number;
+  readonly #connection: Connection;
+  readonly #options: ClientConnectionOptions;
+  readonly #splitter: FrameSplitter;
+  readonly #closeCallbacks = new Set<() => void>();
+  #waiting: Waiting[] = [];
+  #waitingBytes = 0;
+  /** In the order of the requests. */
+  readonly #unsent: Unsent[] = [];
+  #isYielding = false;
+  /** How many times later requests are held back. */
+  #holds = 0;
+  #isBlocked = false;
+  #isPaused = false;
+  #isClosed = false;
+  /** The last response was sent. The connection ignores further requests. */
+  #isEnding = false;
+
+  constructor(connection: Connection, options: ClientConnectionOptions) {
+    this.#connection = connection;
+    this.#options = options;
+    this.#splitter = new FrameSplitter(options.frameBytesMax, (chunk) =>
+      connection.release?.(chunk),
+    );
+    const { peerName } = connection;
+    this.principal = peerName === undefined ? anonymous : userPrincipal(peerName);
+    this.connectionId = options.connectionId;
+    this.listenerName = options.listenerName;
+    this.clientHost = `/${connection.remote.host}`;
+    this.lastActiveMs = options.nowMs();
+  }
+
+  /** Starts to read. Must be called synchronously when the connection is accepted. */
+  start(): void {
+    this.#connection.start({
+      onData: (chunk) => this.#onData(chunk),
+      onDrain: () => {
+        this.#isBlocked = false;
+        this.#work();
+      },
+      onEnd: () => this.#onEnd(),
+      onClose: (error) => this.#onClose(error),
+    });
+  }
+
+  /** Whether a request is being handled or waits. */
+  get isBusy(): boolean {
+    return this.#isYielding || 0 < this.#unsent.length || 0 < this.#waiting.length;
+  }
+
+  onClose(callback: () => void): () => void {
+    if (this.#isClosed) {
+      callback();
+      return () => undefined;
+    }
+    this.#closeCallbacks.add(callback);
+    return () => {
+      this.#closeCallbacks.delete(callback);
+    };
+  }
+
+  hold(): () => void {
+    this.#holds += 1;
+    let isReleased = false;
+    return () => {
+      if (isReleased) return;
+      isReleased = true;
+      this.#holds -= 1;
+      this.#work();
+    };
+  }
+
+  close(): void {
+    if (this.#isClosed) return;
+    this.#onClose();
+    this.#connection.dispose();
+  }
+
+  #onData(chunk: Uint8Array): void {
+    if (this.#isClosed || this.#isEnding) return;
+    this.lastActiveMs = this.#options.nowMs();
+    try {
+      for (const frame of this.#splitter.push(chunk)) {
+        this.#waiting.push({ frame, request: requestOf(frame, this.lastActiveMs) });
+        this.#waitingBytes += frame.byteLength;
+      }
+    } catch (error) {
+      if (!(error instanceof FrameError)) throw error;
+      this.#reject(error.message);
+      return;
+    }
+    // Other requests may leave views of the chunk in the broker's state, such as a group's assignments.
+    const isAllProduce = this.#waiting.every(({ request }) => isProduce(request));
+    this.#work();
+    if (isAllProduce && this.#isDoneWithData) this.#connection.release?.(chunk);
+    const isFull = waitingFramesMax < this.#waiting.length || waitingBytesMax < this.#waitingBytes;
+    if (isFull && !this.#isPaused && !this.#isClosed) {
+      this.#isPaused = true;
+      this.#connection.pause();
+    }
+  }
+
+  get #isDoneWithData(): boolean {
+    return !this.isBusy && !this.#isClosed && this.#splitter.isBetweenFrames;
+  }
+
+  /** A producer with acks=0 closes right after its last request. The requests that wait for their turn still count. */
+  #onEnd(): void {
+    this.#isYielding = false;
+    this.#work(Number.POSITIVE_INFINITY);
+    this.close();
+  }
+
+  /** Handles waiting requests until one is asynchronous, the client does not read, or the time is over. */
+  #work(limitMs = turnMs): void {
+    if (this.#isYielding) return;
+    const startedMs = this.#options.nowMs();
+    while (!this.#isClosed && !this.#isBlocked && this.#mayTakeNext()) {
+      const next = this.#waiting.shift();
+      if (next === undefined) break;
+      const { frame, request } = next;
+      this.#waitingBytes -= frame.byteLength;
+      const reply = this.#answer(frame);
+      if (reply instanceof Promise) this.#await(reply, request);
+      else if (this.#unsent.length === 0) this.#send(reply, request);
+      else this.#unsent.push({ request, reply });
+      if (limitMs < this.#options.nowMs() - startedMs && 0 < this.#waiting.length) {
+        this.#yield();
+        return;
+      }
+    }
+    this.#resumeIfRoom();
+  }
+
+  #mayTakeNext(): boolean {
+    if (0 < this.#holds) return false;
+    const last = this.#unsent.at(-1);
+    if (last === undefined) return true;
+    const [next] = this.#waiting;
+    const areProduce = isProduce(last.request) && next !== undefined && isProduce(next.request);
+    return areProduce && this.#unsent.length < unsentMax;
+  }
+
+  #yield(): void {
+    this.#isYielding = true;
+    this.#options.scheduler.soon(() => {
+      this.#isYielding = false;
+      this.#work();
+    });
+  }
+
+  #await(reply: Promise<Reply>, request: ReceivedRequest): void {
+    const unsent: Unsent = { request, reply: undefined };
+    this.#unsent.push(unsent);
+    reply.then(
+      (settled) => {
+        unsent.reply = settled;
+        this.#sendInOrder();
+        this.#work();
+      },
+      (error: unknown) => {
+        this.#options.log(
+          'ERROR',
+          `Exception while processing request from ${this.connectionId}`,
+          error,
+        );
+        this.close();
+      },
+    );
+  }
+
+  #sendInOrder(): void {
+    for (;;) {
+      const [first] = this.#unsent;
+      if (first?.reply === undefined) return;
+      this.#unsent.shift();
+      this.#send(first.reply, first.request);
+    }
+  }
+
+  #answer(frame: Uint8Array): Reply | Promise<Reply> {
+    try {
+      return this.#options.router.route(frame, this);
+    } catch (error) {
+      if (error instanceof DecodeError) return { kind: 'close', reason: describe(error, frame) };
+      this.#options.log(
+        'ERROR',
+        `Exception while processing request from ${this.connectionId}`,
+        error,
+      );
+      return { kind: 'close', reason: 'the request could not be processed' };
+    }
+  }
+
+  #send(reply: Reply, request: ReceivedRequest): void {
+    if (this.#isClosed) return;
+    if (reply.kind === 'close') {
+      this.#reject(reply.reason);
+      return;
+    }
+    const nowMs = this.#options.nowMs();
+    this.#options.metrics.record(request, this.isFollower, nowMs);
+    if (reply.kind === 'nothing') return;
+    this.lastActiveMs = nowMs;
+    if (!this.#connection.write(reply.chunks)) this.#isBlocked = true;
+    if (reply.kind === 'last') this.#end();
+  }
+
+  /** Ends the connection after the last response. It closes when the client closes its side, or when it is idle. */
+  #end(): void {
+    this.#isEnding = true;
+    this.#waiting = [];
+    this.#waitingBytes = 0;
+    this.#connection.end();
+  }
+
+  #resumeIfRoom(): void {
+    if (!this.#isPaused || this.#isClosed || this.#isBlocked || 0 < this.#waiting.length) return;
+    this.#isPaused = false;
+    this.#connection.resume();
+  }
+
+  #reject(reason: string): void {
+    this.#options.log(
+      'WARN',
+      `Unexpected error from ${this.clientHost} (channelId=${this.connectionId}); closing connection: ${reason}`,
+    );
+    this.close();
+  }
+
+  #onClose(error?: NetworkError): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#waiting = [];
+    this.#waitingBytes = 0;
+    this.#unsent.length = 0;
+    if (error !== undefined) {
+      this.#options.log(
+        'INFO',
+        `Connection with ${this.clientHost} disconnected: ${error.message}`,
+      );
+    }
+    for (const callback of [...this.#closeCallbacks]) callback();
+    this.#closeCallbacks.clear();
+    this.#options.onClosed(this);
+  }
+}
+
+function isProduce({ apiKey }: ReceivedRequest): boolean {
+  return apiKey === produceApiKey;
+}
+
+/** Reads the start of the header. The result has no reference to the frame, whose memory may be large. */
+function requestOf(frame: Uint8Array, arrivedMs: number): ReceivedRequest {
+  const shortAt = (index: number) => ((frame[index] ?? 0xff) << 8) | (frame[index + 1] ?? 0xff);
+  return { apiKey: shortAt(0), apiVersion: shortAt(2), arrivedMs };
+}
+
+/** Describes a decoding error with the path of the field and its first 16 bytes in hexadecimal. */
+function describe(error: DecodeError, frame: Uint8Array): string {
+  const shown = frame.subarray(error.start, Math.min(error.end, error.start + 16));
+  const hex = Array.from(shown, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
+  return `the request cannot be decoded: ${error.message}: ${hex}`;
+}

@@ -1,0 +1,106 @@
+import { NetworkError, type NetworkErrorCode, type SocketAddress } from '../../../base/network.ts';
+import type { MetadataImage } from '../../controller/image/metadata-image.ts';
+import { ConfigException } from '../config/config-exception.ts';
+import type { KafkaConfig } from '../config/kafka-config.ts';
+import type { EndPoint } from '../config/listener-config.ts';
+import type { RequestMetrics } from '../metrics/request-metrics.ts';
+import { saslSettingsOf, tlsServerOf } from '../security/listener-security.ts';
+import { SaslGate } from '../security/sasl-gate.ts';
+import type { BrokerPorts } from './broker-ports.ts';
+import type { FrameRouter } from './request-router.ts';
+import { SocketServer } from './socket-server.ts';
+import { StartupError } from './startup-error.ts';
+
+export interface NodeListeners {
+  readonly sockets: SocketServer;
+  /** Listener name → address with the real port. */
+  readonly addresses: ReadonlyMap<string, SocketAddress>;
+}
+
+/** Opens the listeners of a broker or controller. Rejects with StartupError and then closes all of them. */
+export async function openListeners(
+  ports: BrokerPorts,
+  config: KafkaConfig,
+  {
+    listenerType,
+    endPoints,
+    router,
+    image,
+    metrics,
+  }: {
+    readonly listenerType: 'BROKER' | 'CONTROLLER';
+    readonly endPoints: readonly EndPoint[];
+    readonly router: FrameRouter;
+    /** The metadata with the credentials of users. */
+    readonly image: () => MetadataImage;
+    readonly metrics: RequestMetrics;
+  },
+): Promise<NodeListeners> {
+  const limits = {
+    frameBytesMax: config.number('socket.request.max.bytes'),
+    connectionsMax: config.number('max.connections'),
+    connectionsPerAddressMax: config.number('max.connections.per.ip'),
+    connectionsByAddress: connectionOverrides(config),
+    idleMs: config.number('connections.max.idle.ms'),
+  };
+  const sockets = new SocketServer(ports, limits, config.nodeId, metrics);
+  const addresses = new Map<string, SocketAddress>();
+  try {
+    for (const { listenerName: name, host, port } of endPoints) {
+      const sasl = saslSettingsOf(config, name, { random: ports.random, image });
+      const routerFor = () => (sasl === undefined ? router : new SaslGate(router, sasl, ports));
+      const tls = tlsServerOf(config, name);
+      const options = { name, listenerType, address: { host, port }, routerFor, tls };
+      const listening = sockets.listen(options);
+      addresses.set(name, await listening.catch(refusing(ports, options)));
+    }
+  } catch (error) {
+    sockets.dispose();
+    throw error;
+  }
+  return { sockets, addresses };
+}
+
+/** Parses `max.connections.per.ip.overrides`, for example `10.0.0.1:100,client7:5`. Throws ConfigException. */
+function connectionOverrides(config: KafkaConfig): ReadonlyMap<string, number> {
+  const name = 'max.connections.per.ip.overrides';
+  const entries = config.list(name).map((entry): [string, number] => {
+    const [, host, count] = /^(.+):(\d+)$/.exec(entry) ?? [];
+    if (host !== undefined) return [host, Number(count)];
+    throw new ConfigException(
+      `Invalid value ${entry} for configuration ${name}: expected address:count, such as 10.0.0.1:100`,
+    );
+  });
+  return new Map(entries);
+}
+
+const javaMessages: Partial<Record<NetworkErrorCode, string>> = {
+  EADDRINUSE: 'Address already in use',
+  EADDRNOTAVAIL: 'Cannot assign requested address',
+  EACCES: 'Permission denied',
+};
+
+/** Returns an error handler that converts bind errors to Kafka's chain of three exceptions. */
+function refusing(
+  { logger }: BrokerPorts,
+  { name, address: { host, port } }: { readonly name: string; readonly address: SocketAddress },
+): (error: unknown) => never {
+  return (error) => {
+    const reason = error instanceof NetworkError ? javaMessages[error.code] : undefined;
+    if (reason === undefined) throw error;
+    const bind = new StartupError(reason, 'java.net.BindException');
+    const where = `${host === '' ? '0.0.0.0' : host}:${port}`;
+    const socket = new StartupError(
+      `Socket server failed to bind to ${where}: ${reason}.`,
+      'org.apache.kafka.common.KafkaException',
+      bind,
+    );
+    const acceptor = `Unable to start acceptor for ListenerName(${name})`;
+    logger.log('ERROR', 'kafka.network.DataPlaneAcceptor', acceptor, socket);
+    throw new StartupError(
+      'Received a fatal error while waiting for all of the SocketServer Acceptors to be started',
+      undefined,
+      new StartupError(acceptor, undefined, socket),
+    );
+  };
+}

@@ -1,0 +1,112 @@
+import type { TlsClientSettings, TlsIdentity } from '../../../base/tls.ts';
+import type { ConnectionSecurity } from '../../client/connection/connection-security.ts';
+import { readTlsIdentity } from '../../client/connection/tls-settings.ts';
+import {
+  entryFor,
+  type JaasEntry,
+  JaasError,
+  parseJaasConfig,
+  parseJaasFile,
+} from '../../protocol/sasl/jaas-config.ts';
+import type { SaslCredentials } from '../../protocol/sasl/sasl-client.ts';
+import { scramMechanismOf } from '../../protocol/sasl/scram.ts';
+import { ConfigException, illegalArgument } from '../config/config-exception.ts';
+import type { KafkaConfig } from '../config/kafka-config.ts';
+
+/** Which of a node's connections to other nodes is meant. */
+export type PeerKind = 'broker' | 'controller';
+
+const peerMechanisms = {
+  broker: 'sasl.mechanism.inter.broker.protocol',
+  controller: 'sasl.mechanism.controller.protocol',
+} as const;
+
+/**
+ * Returns the user as which this node connects to brokers or controllers. Undefined if their listener does not use
+ * SASL. Throws ConfigException.
+ */
+function peerCredentialsOf(config: KafkaConfig, kind: PeerKind): SaslCredentials | undefined {
+  const listenerName = peerListenerOf(config, kind);
+  if (!usesSasl(config.protocols.get(listenerName))) return undefined;
+  const mechanism = config.string(peerMechanisms[kind]).toUpperCase();
+  if (mechanism !== 'PLAIN' && scramMechanismOf(mechanism) === undefined) {
+    throw unsupported(mechanism);
+  }
+  const { options } = jaasEntryOf(config, listenerName, mechanism);
+  const username = options.get('username');
+  const password = options.get('password');
+  if (username === undefined || password === undefined) {
+    throw new ConfigException(
+      `The JAAS configuration of listener ${listenerName} needs username and password for ${mechanism}, because other nodes are reached through it`,
+    );
+  }
+  return { mechanism, username, password };
+}
+
+/** Returns how this node connects to brokers or controllers. Throws ConfigException. */
+export function peerSecurityOf(
+  config: KafkaConfig,
+  kind: PeerKind,
+): ConnectionSecurity<SaslCredentials> {
+  const listenerName = peerListenerOf(config, kind);
+  const isTls = config.protocols.get(listenerName)?.endsWith('SSL') === true;
+  return {
+    sasl: peerCredentialsOf(config, kind),
+    tls: isTls ? tlsClientOf(config, listenerName) : undefined,
+  };
+}
+
+function peerListenerOf(config: KafkaConfig, kind: PeerKind): string {
+  if (kind === 'broker') return config.interBrokerListenerName;
+  return config.controllerListenerNames[0] ?? '';
+}
+
+function tlsClientOf(config: KafkaConfig, listenerName: string): TlsClientSettings {
+  const own = config.ofListener(listenerName);
+  const checksHostName = own.string('ssl.endpoint.identification.algorithm') !== '';
+  return { ...tlsIdentityOf(own), checksHostName };
+}
+
+/** Returns the certificates of a listener. Throws ConfigException. */
+export function tlsIdentityOf(own: Pick<KafkaConfig, 'optional'>): TlsIdentity {
+  const read = (name: string) => own.optional(name) ?? undefined;
+  return readTlsIdentity(read, (reason) => {
+    throw new ConfigException(reason);
+  });
+}
+
+export function usesSasl(securityProtocol: string | undefined): boolean {
+  return securityProtocol?.startsWith('SASL_') ?? false;
+}
+
+/** Returns the value of `listener.name.<listener>.<mechanism>.sasl.jaas.config`, or else the JAAS file's entry. */
+export function jaasEntryOf(
+  config: KafkaConfig,
+  listenerName: string,
+  mechanism: string,
+): JaasEntry {
+  const listener = listenerName.toLowerCase();
+  const name = `listener.name.${listener}.${mechanism.toLowerCase()}.sasl.jaas.config`;
+  const text = config.properties.get(name);
+  if (text === undefined) {
+    const sections = parseJaasFile(config.properties.get('sasl.jaas.content') ?? '');
+    const section = sections.get(`${listener}.KafkaServer`) ?? sections.get('KafkaServer');
+    const entry = entryFor(mechanism, section);
+    if (entry !== undefined) return entry;
+    throw illegalArgument(
+      `Could not find a 'KafkaServer' or '${listener}.KafkaServer' entry in the JAAS configuration. Set ${name}`,
+    );
+  }
+  try {
+    return parseJaasConfig(text);
+  } catch (error) {
+    if (!(error instanceof JaasError)) throw error;
+    throw illegalArgument(`${name}: ${error.message}`);
+  }
+}
+
+export function unsupported(mechanism: string): ConfigException {
+  return new ConfigException(
+    `SASL mechanism ${mechanism} is not supported. Use PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512`,
+  );
+}

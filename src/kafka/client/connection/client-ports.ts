@@ -1,0 +1,32 @@
+import type { Clock } from '../../../base/clock.ts';
+import { type Logger, silentLogger } from '../../../base/logger.ts';
+import type { Network, SocketAddress } from '../../../base/network.ts';
+import type { Random } from '../../../base/random.ts';
+import type { Scheduler } from '../../../base/scheduler.ts';
+import { type CompressionCodecs, noCodecs } from '../../protocol/records/compression.ts';
+import type { BearerToken } from '../../protocol/sasl/sasl-client.ts';
+
+/** Returns an OAuth token. It is called for each login, so it should cache its token. */
+export type TokenCallback = () => string | BearerToken | Promise<string | BearerToken>;
+
+/** What a client needs from its host. */
+export interface ClientPorts {
+  readonly network: Network;
+  readonly clock: Clock;
+  readonly scheduler: Scheduler;
+  readonly random: Random;
+  readonly logger?: Logger;
+  readonly tokenCallback?: TokenCallback;
+  /** Without codecs, the client reads and writes only uncompressed records. */
+  readonly codecs?: CompressionCodecs;
+  /** Called for each response to a Produce or Fetch request. */
+  readonly onRecordsResponse?: (from: SocketAddress, latencyMs: number, throttleMs: number) => void;
+}
+
+export function loggerOf(ports: ClientPorts): Logger {
+  return ports.logger ?? silentLogger;
+}
+
+export function codecsOf(ports: ClientPorts): CompressionCodecs {
+  return ports.codecs ?? noCodecs;
+}

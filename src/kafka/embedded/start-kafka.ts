@@ -1,0 +1,351 @@
+import type { FileSystem } from '../../base/file-system.ts';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
+import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
+import { MemoryFileSystem } from '../../base/host/virtual/memory-file-system.ts';
+import { nearestName } from '../../base/nearest-name.ts';
+import { formatLogDirs } from '../broker/config/format-log-dirs.ts';
+import { type RunningNode, startNode } from '../broker/start-node.ts';
+import { Admin } from '../client/admin/admin.ts';
+import { withSecurityFiles } from '../client/connection/security-files.ts';
+import { newUuid } from '../protocol/uuid.ts';
+import { readMetaProperties } from '../storage/meta-properties.ts';
+import { codecsFor } from '../tools/tool.ts';
+import { type AdvertisedAddress, advertisedBy, withAdvertised } from './advertised-listener.ts';
+import { type RegistryOptions, withRegistry } from './embedded-registry.ts';
+import { errorLogger } from './error-logger.ts';
+import { type BrokerAddress, type GuestListener, guestProperties } from './guest-listener.ts';
+
+export interface KafkaOptions {
+  /** The number of brokers, 1 by default. Each is also a controller. */
+  readonly brokers?: number;
+  /**
+   * The replicas of `topics`, and the default for topics that clients create, such as changelogs. Without it, `topics`
+   * are on every broker and the default is 1.
+   */
+  readonly replicationFactor?: number;
+  /**
+   * An absolute path for the logs, which are kept. By default, the logs are in memory and are lost when the process
+   * ends.
+   */
+  readonly folder?: string;
+  /** The port of the first broker. The others follow it. By default or with 0, each broker takes a free port. */
+  readonly port?: number;
+  /** Where the brokers listen, and what they advertise. The default is `localhost`. */
+  readonly host?: string;
+  /** The address that brokers advertise if it differs from `host` and `port`, as for clients in containers. */
+  readonly advertised?: AdvertisedAddress;
+  readonly topics?: readonly EmbeddedTopic[];
+  /** Overrides settings in the `server.properties` of every broker. */
+  readonly properties?: Readonly<Record<string, string>>;
+  /**
+   * The settings of a client, such as `sasl.jaas.config`. `startKafka` needs them to create topics if `properties`
+   * protect the listener with a login or TLS.
+   */
+  readonly clientProperties?: Readonly<Record<string, string>>;
+  /** Adds a listener to each broker for clients that reach the brokers through a tunnel. */
+  readonly guests?: GuestListener;
+  /** Also starts a schema registry with Confluent's REST API. */
+  readonly schemaRegistry?: boolean | RegistryOptions;
+}
+
+/** Like KafkaOptions, but a topic may also be a name or have kafkajs's form. */
+export interface LooseKafkaOptions extends Omit<KafkaOptions, 'topics'> {
+  readonly topics?: readonly (EmbeddedTopic | KafkaJsTopic | string)[];
+}
+
+export interface EmbeddedTopic {
+  readonly name: string;
+  /** Defaults to 1. */
+  readonly partitions?: number;
+  /** The name that kafkajs has for `partitions`. */
+  readonly numPartitions?: number;
+  readonly configs?: Readonly<Record<string, string>>;
+}
+
+/** A topic as kafkajs's `createTopics` takes it. */
+export interface KafkaJsTopic {
+  readonly topic: string;
+  readonly numPartitions?: number;
+  readonly configEntries?: readonly { readonly name: string; readonly value: string }[];
+}
+
+export interface EmbeddedKafka {
+  /** The value for `bootstrap.servers`, such as `localhost:24017`. */
+  readonly bootstrapServers: string;
+  /** The port of each broker's listener for guests, on this machine. Empty without `guests`. */
+  readonly guestPorts: readonly number[];
+  /** Present with the option `schemaRegistry`. */
+  readonly schemaRegistryUrl?: string;
+  /** Stops one broker like a crash. Node ids start at 1. */
+  kill(nodeId: number): Promise<void>;
+  /** Starts a broker again, on its old ports and logs. Kills it first if it runs. */
+  restart(nodeId: number): Promise<void>;
+  /** Stops all brokers. May be called more than once. */
+  stop(): Promise<void>;
+}
+
+/**
+ * All brokers start and stop together. So the first election can be fast, and partitions need no new leader at
+ * shutdown.
+ */
+const quick = {
+  'controller.quorum.election.timeout.ms': '50',
+  'controller.quorum.election.backoff.max.ms': '50',
+  'controlled.shutdown.enable': 'false',
+};
+
+/**
+ * Starts Kafka in this process, on free ports of this machine. Resolves when the brokers accept requests and the topics
+ * exist. Reuses a folder that an earlier run has formatted.
+ */
+export async function startKafka(
+  given: KafkaOptions | LooseKafkaOptions = {},
+): Promise<EmbeddedKafka> {
+  const options = readOptions(given);
+  const ctx = nodeProgramContext([]);
+  const addresses = await addressesOf(options);
+  const files =
+    options.folder === undefined ? new MemoryFileSystem({ clock: ctx.clock }) : ctx.files;
+  if (options.folder !== undefined) await requireWholeCluster(files, options.folder, addresses);
+  const { network, clock, scheduler, random } = ctx;
+  const ports = { files, network, clock, scheduler, random, codecs: codecsFor(ctx), process: ctx };
+  const clusterId = newUuid(random);
+  const failed = new AbortController();
+  const start = async (address: BrokerAddress): Promise<RunningNode> => {
+    const { nodeId } = address;
+    const nodePorts = { ...ports, logger: errorLogger(ctx, `Broker ${nodeId}`) };
+    const logDir = `${options.folder ?? '/kafka'}/${nodeId}`;
+    if ((await readMetaProperties(files, logDir)) === undefined) {
+      await formatLogDirs(nodePorts, { clusterId, nodeId, logDirs: [logDir] });
+    }
+    const properties = {
+      ...propertiesOf(address, addresses, logDir),
+      ...(options.replicationFactor && {
+        'default.replication.factor': `${options.replicationFactor}`,
+      }),
+      ...(options.guests && guestProperties(address, options.guests)),
+      ...options.properties,
+    };
+    const complete = await withSecurityFiles(
+      ctx,
+      withAdvertised(properties, address, options.advertised),
+    );
+    return await startNode(nodePorts, complete, failed.signal).catch(explainBindError);
+  };
+  const starting = addresses.map(start);
+  const nodes = await Promise.all(starting).catch(async (error: unknown) => {
+    failed.abort();
+    for (const node of await Promise.allSettled(starting)) {
+      if (node.status === 'fulfilled') await node.value.stop();
+    }
+    throw error;
+  });
+  const bootstrapServers = addresses
+    .map((address) => advertisedBy(address, options.advertised))
+    .join(',');
+  const guestPorts = addresses.flatMap(({ guestPort }) => guestPort ?? []);
+  const kafka = { bootstrapServers, guestPorts, ...controlsOf(nodes, addresses, start) };
+  try {
+    const servers = options.advertised
+      ? `localhost:${addresses[0]?.internalPort}`
+      : bootstrapServers;
+    const client = await withSecurityFiles(ctx, {
+      ...options.clientProperties,
+      'bootstrap.servers': servers,
+    });
+    await createTopics(Admin.create(ports, client), options);
+    const registryPorts = { ...ports, logger: errorLogger(ctx, 'Schema registry') };
+    return await withRegistry(kafka, registryPorts, client, options.schemaRegistry);
+  } catch (error) {
+    await kafka.stop();
+    throw error;
+  }
+}
+
+/** Rejects if only some brokers have logs. The others would get a new cluster id and could never join. */
+async function requireWholeCluster(
+  files: FileSystem,
+  folder: string,
+  addresses: readonly BrokerAddress[],
+): Promise<void> {
+  const metas = await Promise.all(
+    addresses.map(({ nodeId }) => readMetaProperties(files, `${folder}/${nodeId}`)),
+  );
+  const stored = metas.filter((meta) => meta !== undefined).length;
+  if (stored === 0 || stored === addresses.length) return;
+  throw new Error(
+    `${folder} holds the logs of ${stored} of the ${addresses.length} brokers. A cluster keeps its size. Set brokers to that size, or choose another folder.`,
+  );
+}
+
+const optionNames = Object.keys({
+  brokers: true,
+  replicationFactor: true,
+  folder: true,
+  port: true,
+  host: true,
+  advertised: true,
+  topics: true,
+  properties: true,
+  clientProperties: true,
+  guests: true,
+  schemaRegistry: true,
+} satisfies Record<keyof KafkaOptions, true>);
+
+const topicKeys = ['name', 'partitions', 'configs', 'topic', 'numPartitions', 'configEntries'];
+
+/** Warns of unknown options and brings the topics into one form. Throws TypeError. */
+function readOptions(given: LooseKafkaOptions): KafkaOptions {
+  warnOfUnknown('option', given, optionNames);
+  if (given.clientProperties === undefined && isProtected(given.properties)) {
+    throw new TypeError(
+      'The listener needs a login or TLS. Pass clientProperties, such as security.protocol and sasl.jaas.config.',
+    );
+  }
+  if (given.advertised !== undefined && !given.advertised?.host)
+    throw new TypeError("advertised needs a host, as in { host: 'kafka', port: 9092 }.");
+  const { brokers = 1, replicationFactor: replicas } = given;
+  if (
+    replicas !== undefined &&
+    !(Number.isInteger(replicas) && 0 < replicas && replicas <= brokers)
+  )
+    throw new TypeError(`replicationFactor must be an integer from 1 to brokers (${brokers}).`);
+  const topics = typeof given.topics === 'string' ? [given.topics] : (given.topics ?? []);
+  return {
+    ...given,
+    topics: Array.from(topics, toTopic),
+    properties: asText(given.properties),
+    clientProperties: asText(given.clientProperties),
+  };
+}
+
+/** Converts numbers and booleans, which callers in JavaScript pass for settings. */
+function asText(settings: KafkaOptions['properties']): Readonly<Record<string, string>> {
+  const entries = Object.entries(settings ?? {}).map(([name, value]) => [
+    name,
+    ['number', 'bigint', 'boolean'].includes(typeof value) ? `${value}` : value,
+  ]);
+  return Object.fromEntries(entries);
+}
+
+function warnOfUnknown(kind: string, given: object, known: readonly string[]): void {
+  for (const name of Object.keys(given).filter((each) => !known.includes(each))) {
+    const nearest = nearestName(name, known);
+    const advice = nearest ? `Did you mean '${nearest}'?` : `Valid: ${known.join(', ')}.`;
+    process.emitWarning(`startKafka ignores the unknown ${kind} '${name}'. ${advice}`);
+  }
+}
+
+function toTopic(given: EmbeddedTopic | KafkaJsTopic | string, index: number): EmbeddedTopic {
+  const topic: Partial<EmbeddedTopic & KafkaJsTopic> =
+    typeof given === 'string' ? { name: given } : { ...given };
+  warnOfUnknown('topic option', topic, topicKeys);
+  const name = topic.name ?? topic.topic;
+  if (name === undefined)
+    throw new TypeError(`topics[${index}] needs a name, as in 'orders' or { name: 'orders' }.`);
+  const entries = topic.configEntries?.map((entry) => [entry.name, entry.value]) ?? [];
+  const configs = asText({ ...Object.fromEntries(entries), ...topic.configs });
+  return { name, partitions: topic.partitions ?? topic.numPartitions ?? 1, configs };
+}
+
+/** Creates the topics that do not exist yet. Closes `admin`. */
+async function createTopics(
+  admin: Admin,
+  { topics = [], brokers = 1, replicationFactor = Math.floor(brokers) }: KafkaOptions,
+): Promise<void> {
+  try {
+    const known = new Set((await admin.listTopics()).map(({ name }) => name));
+    for (const { name, partitions = 1, configs = {} } of topics) {
+      const topic = {
+        name,
+        partitionCount: partitions,
+        replicationFactor,
+        configs,
+      };
+      if (!known.has(name)) await admin.createTopic(topic);
+    }
+  } finally {
+    admin.close();
+  }
+}
+
+/** Rethrows an error. Kafka names the port and the reason of a failed bind only deep in the causes. */
+function explainBindError(error: unknown): never {
+  for (let each = error; each instanceof Error; each = each.cause) {
+    const where = /^Socket server failed to bind to (.*)/.exec(each.message)?.[1];
+    if (where === undefined) continue;
+    throw new Error(`Kafka cannot listen on ${where} Choose another port or host.`, {
+      cause: error,
+    });
+  }
+  throw error;
+}
+
+async function addressesOf({
+  brokers = 1,
+  host = 'localhost',
+  port,
+  guests,
+  advertised,
+}: KafkaOptions): Promise<readonly BrokerAddress[]> {
+  const addresses: BrokerAddress[] = [];
+  for (let nodeId = 1; nodeId <= brokers; nodeId += 1) {
+    addresses.push({
+      nodeId,
+      host,
+      clientPort: port ? port + nodeId - 1 : await freePort(),
+      controllerPort: await freePort(),
+      internalPort: advertised === undefined ? undefined : await freePort(),
+      guestPort: guests === undefined ? undefined : await freePort(),
+    });
+  }
+  return addresses;
+}
+
+function controlsOf(
+  nodes: RunningNode[],
+  addresses: readonly BrokerAddress[],
+  start: (address: BrokerAddress) => Promise<RunningNode>,
+): Pick<EmbeddedKafka, 'kill' | 'restart' | 'stop'> {
+  const of = <T>(all: readonly T[], nodeId: number): T => {
+    const found = all[nodeId - 1];
+    if (found === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
+    return found;
+  };
+  return {
+    kill: async (nodeId) => await of(nodes, nodeId).kill(),
+    async restart(nodeId) {
+      await of(nodes, nodeId).kill();
+      nodes[nodeId - 1] = await start(of(addresses, nodeId));
+    },
+    stop: async () => void (await Promise.all(nodes.map((node) => node.stop()))),
+  };
+}
+
+/** Returns whether the listener for clients, `PLAINTEXT`, uses another protocol than its name says. */
+function isProtected(properties: KafkaOptions['properties'] = {}): boolean {
+  return /(^|,)\s*PLAINTEXT:\s*S/i.test(properties['listener.security.protocol.map'] ?? '');
+}
+
+function propertiesOf(
+  { nodeId, host, clientPort, controllerPort }: BrokerAddress,
+  all: readonly BrokerAddress[],
+  logDir: string,
+): Readonly<Record<string, string>> {
+  const voters = all.map((each) => `${each.nodeId}@localhost:${each.controllerPort}`);
+  const replicas = `${all.length}`;
+  return {
+    'process.roles': 'broker,controller',
+    'node.id': `${nodeId}`,
+    'controller.quorum.voters': voters.join(','),
+    'controller.listener.names': 'CONTROLLER',
+    listeners: `PLAINTEXT://${host}:${clientPort},CONTROLLER://localhost:${controllerPort}`,
+    'advertised.listeners': `PLAINTEXT://${host}:${clientPort}`,
+    'log.dirs': logDir,
+    'offsets.topic.replication.factor': replicas,
+    'transaction.state.log.replication.factor': replicas,
+    'transaction.state.log.min.isr': '1',
+    'group.initial.rebalance.delay.ms': '0',
+    ...(all.length === 1 ? {} : quick),
+  };
+}

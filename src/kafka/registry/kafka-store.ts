@@ -1,0 +1,175 @@
+import { parseJson } from '../../base/parse-json.ts';
+import { sleep } from '../../base/scheduler.ts';
+import { Admin, specialTimestamps } from '../client/admin/admin.ts';
+import { ConfigAdmin } from '../client/admin/config-admin.ts';
+import { BrokerError, ClientError, TimeoutError } from '../client/connection/client-errors.ts';
+import type { ClientPorts } from '../client/connection/client-ports.ts';
+import { Consumer } from '../client/consumer/consumer.ts';
+import { Producer } from '../client/producer/producer.ts';
+import type { Decision } from './decisions.ts';
+import type { RegistryConfig } from './registry-config.ts';
+import { RegistryError } from './registry-error.ts';
+import { type Change, RegistryState } from './registry-state.ts';
+
+/** In every key. Another registry's topic lacks it, and is never written to. */
+const format = 'brokerlab-1';
+const timeoutMs = 30_000;
+const attemptsMax = 8;
+
+/**
+ * Persists the registry in a compacted topic with one partition. Each change is a transaction under one
+ * `transactional.id`. It fences all other writers before it reads the topic to its end, so several registries can share a
+ * topic without electing a leader.
+ */
+export class KafkaStore {
+  readonly state: RegistryState;
+  readonly #ports: ClientPorts;
+  readonly #config: RegistryConfig;
+  readonly #admin: Admin;
+  readonly #consumer: Consumer;
+  readonly #partition: { readonly topic: string; readonly partition: number };
+  #writing: Promise<unknown> = Promise.resolve();
+  /** Why the topic is no longer read. */
+  #failure: unknown;
+
+  /** Throws ConfigError. */
+  constructor(ports: ClientPorts, config: RegistryConfig) {
+    this.state = new RegistryState(config.level);
+    this.#ports = ports;
+    this.#config = config;
+    this.#partition = { topic: config.topic, partition: 0 };
+    this.#admin = Admin.create(ports, config.client);
+    this.#consumer = new Consumer(ports, {
+      ...config.client,
+      'isolation.level': 'read_committed',
+      'auto.offset.reset': 'earliest',
+    });
+  }
+
+  /** Creates the topic if needed, and reads it. Rejects with ClientError or RegistryError. */
+  async open(): Promise<void> {
+    await this.#prepareTopic();
+    this.#consumer.assign([this.#partition]);
+    this.#follow().catch((error: unknown) => {
+      this.#failure = error;
+    });
+    await this.catchUp();
+  }
+
+  /** Resolves with the decision's response once its changes are committed and visible in `state`. */
+  async change(decide: (state: RegistryState) => Decision): Promise<unknown> {
+    // Producers register their schema at each start. That needs no transaction.
+    const { changes, response } = decide(this.state);
+    if (changes.length === 0) return response;
+    const written = this.#writing.then(() => this.#commit(decide));
+    this.#writing = written.catch(() => undefined);
+    return await written;
+  }
+
+  /** Waits until `state` has everything that is committed, and at least the records before `offsetMin`. */
+  async catchUp(offsetMin = 0): Promise<void> {
+    const { clock, scheduler } = this.#ports;
+    const latest = { ...this.#partition, timestamp: specialTimestamps.latest };
+    const [end] = await this.#admin.listOffsets([latest], 'read_committed');
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
+    do {
+      await sleep(scheduler, 2);
+      if (this.#failure !== undefined) throw this.#failure;
+      if (deadlineMs < clock.monotonicMs())
+        throw new TimeoutError(`Timed out reading the topic ${this.#config.topic}`);
+    } while (
+      (this.#consumer.position(this.#partition) ?? 0) < Math.max(offsetMin, end?.offset ?? 0)
+    );
+  }
+
+  async close(): Promise<void> {
+    this.#admin.close();
+    await this.#consumer.close();
+  }
+
+  async #prepareTopic(): Promise<void> {
+    const { topic: name, replicationFactor: wanted } = this.#config;
+    if ((await this.#admin.describeTopics([name])).length === 0) {
+      const replicationFactor = Math.min(wanted, (await this.#admin.brokers()).length);
+      const configs = { 'cleanup.policy': 'compact' };
+      try {
+        return await this.#admin.createTopic({
+          name,
+          partitionCount: 1,
+          replicationFactor,
+          configs,
+        });
+      } catch (error) {
+        // Another registry may have started at the same time.
+        if (!(error instanceof BrokerError && error.code === 'TOPIC_ALREADY_EXISTS')) throw error;
+      }
+    }
+    const [entries] = await new ConfigAdmin(this.#admin).describe([{ type: 'topic', name }]);
+    if (entries?.some((each) => each.name === 'cleanup.policy' && each.value === 'compact')) return;
+    const message = `The topic ${name} needs cleanup.policy=compact, or retention deletes schemas.`;
+    throw new RegistryError('store', message);
+  }
+
+  async #follow(): Promise<never> {
+    for (;;) {
+      for (const { records } of await this.#consumer.poll(1_000)) {
+        for (const record of records) {
+          const key = Object(decode(record.key));
+          if (key.format !== format) {
+            const message = `Another program has written to the topic ${this.#config.topic}. Choose another kafkastore.topic.`;
+            throw new RegistryError('store', message);
+          }
+          this.state.apply({ ...key, value: decode(record.value) } as Change);
+        }
+      }
+    }
+  }
+
+  async #commit(decide: (state: RegistryState) => Decision): Promise<unknown> {
+    const { topic, client } = this.#config;
+    for (let attempt = 1; ; attempt += 1) {
+      const producer = new Producer(this.#ports, {
+        ...client,
+        'transactional.id': `schema-registry-${topic}`,
+        'max.block.ms': `${timeoutMs}`,
+      });
+      try {
+        await producer.initTransactions();
+        await this.catchUp();
+        const { changes, response } = decide(this.state);
+        producer.beginTransaction();
+        const written = await Promise.all(
+          changes.map(({ value, ...key }) =>
+            producer.sendAndWait({
+              ...this.#partition,
+              key: encode({ ...key, format }),
+              value: encode(value),
+            }),
+          ),
+        );
+        await producer.commitTransaction();
+        await this.catchUp((written.at(-1)?.offset ?? -1) + 1);
+        return response;
+      } catch (error) {
+        if (attempt === attemptsMax || !isFenced(error)) throw error;
+        await sleep(this.#ports.scheduler, this.#admin.client.backoffMs(attempt));
+      } finally {
+        await producer.close(0);
+      }
+    }
+  }
+}
+
+function isFenced(error: unknown): boolean {
+  return error instanceof BrokerError
+    ? error.code === 'PRODUCER_FENCED' || error.code === 'INVALID_PRODUCER_EPOCH'
+    : error instanceof ClientError && isFenced(error.cause);
+}
+
+function encode(value: unknown): Uint8Array | null {
+  return value === null ? null : new TextEncoder().encode(JSON.stringify(value));
+}
+
+function decode(bytes: Uint8Array | null): unknown {
+  return bytes && parseJson(new TextDecoder().decode(bytes));
+}

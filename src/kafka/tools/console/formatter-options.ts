@@ -1,0 +1,52 @@
+import { formatLogTime } from '../../../base/log-time.ts';
+import type { JoptCall } from '../jopt-tool.ts';
+import type { JoptOptionSet } from '../parsers/jopt-parser.ts';
+import { JavaError, parseKeyValues, readPropertiesFile } from '../tool.ts';
+import {
+  createMessageFormatter,
+  type MessageFormatter,
+  replacementOf,
+} from './message-formatter.ts';
+
+/** Creates the formatter that `--formatter` names. Exits if the class does not exist. */
+export async function readFormatter(
+  { ctx, options, output, usage }: JoptCall,
+  propertyOption: string,
+): Promise<MessageFormatter> {
+  const properties = {
+    ...(await readPropertiesFile(ctx, options.valueOf('formatter-config'))),
+    ...deserializers(options),
+    ...parseKeyValues(options.valuesOf(propertyOption), invalidProperty),
+  };
+  const named = options.valueOf('formatter') ?? '';
+  const replacement = replacementOf(named);
+  if (replacement !== undefined) {
+    output.err(
+      `WARNING: ${named} is deprecated and will be removed in the next major release. Please use ${replacement} instead`,
+    );
+  }
+  const formatter = createMessageFormatter(replacement ?? named, {
+    properties,
+    reportUnknownDeserializer(className) {
+      const time = formatLogTime(ctx.clock.nowMs());
+      output.err(
+        `[${time}] ERROR Unable to instantiate a deserializer from ${className} (org.apache.kafka.tools.consumer.DefaultMessageFormatter)\njava.lang.ClassNotFoundException: ${className}`,
+      );
+    },
+  });
+  return formatter ?? usage.exit(named);
+}
+
+function deserializers(options: JoptOptionSet): Record<string, string> {
+  const found: Record<string, string> = {};
+  for (const kind of ['key', 'value']) {
+    const name = options.valueOf(`${kind}-deserializer`);
+    if (name !== undefined) found[`${kind}.deserializer`] = name;
+  }
+  return found;
+}
+
+export function invalidProperty(word: string): JavaError {
+  const javaName = 'java.lang.IllegalArgumentException';
+  return new JavaError(javaName, `Invalid command line properties: '${word}'`);
+}

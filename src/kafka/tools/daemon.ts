@@ -1,0 +1,34 @@
+import { ProcessError, type ProgramContext, type Signal } from '../../base/program.ts';
+import { kafkaHomeOf, logDirOf } from './server-log.ts';
+import type { ToolOutput } from './tool.ts';
+
+/** Starts a script of `bin/` in the background, as `-daemon` does. Its output goes to a file in the log folder. */
+export async function startDaemon(
+  ctx: ProgramContext,
+  [script, ...args]: readonly string[],
+  outputName: string,
+): Promise<void> {
+  const logDir = logDirOf(ctx);
+  await ctx.files.makeDirectory(logDir);
+  await ctx.processes.spawnDetached({
+    command: [`${kafkaHomeOf(ctx)}/bin/${script}`, ...args],
+    env: ctx.env,
+    cwd: ctx.cwd,
+    outputPath: `${logDir}/${outputName}`,
+  });
+}
+
+/** Sends SIGTERM to a server, or the signal in the variable `SIGNAL`. */
+export async function stopDaemon(
+  ctx: ProgramContext,
+  output: ToolOutput,
+  pid: number,
+): Promise<void> {
+  const signal = `SIG${ctx.env['SIGNAL'] ?? 'TERM'}` as Signal;
+  try {
+    await ctx.processes.kill(pid, signal);
+  } catch (error) {
+    if (!(error instanceof ProcessError)) throw error;
+    output.err(`kill: ${error.message}`);
+  }
+}

@@ -1,0 +1,189 @@
+import type { ExitCode, Program, ProgramContext } from '../../base/program.ts';
+import { Admin } from '../client/admin/admin.ts';
+import type { ClientProperties } from '../client/connection/client-config.ts';
+import type { ClientPorts } from '../client/connection/client-ports.ts';
+import { withSecurityFiles } from '../client/connection/security-files.ts';
+import { Consumer } from '../client/consumer/consumer.ts';
+import { RandomPayload } from './perf/random-payload.ts';
+import { javaInteger } from './text/java-integer.ts';
+import {
+  clientPorts,
+  describeError,
+  JavaError,
+  readPropertiesFile,
+  runTool,
+  type ToolOutput,
+  terse,
+} from './tool.ts';
+import { toolProducer } from './tool-producer.ts';
+
+const usage =
+  'USAGE: java org.apache.kafka.tools.EndToEndLatency broker_list topic num_messages producer_acks message_size_bytes [optional] properties_file';
+const pollTimeoutMs = 60_000;
+const recordsPerReport = 1000;
+
+interface Test {
+  readonly topic: string;
+  readonly records: number;
+  readonly recordBytes: number;
+  readonly acks: string;
+  /** The bootstrap servers, and the settings of the properties file. */
+  readonly properties: ClientProperties;
+}
+
+/**
+ * `kafka-e2e-latency.sh`: Kafka's EndToEndLatency. Measures the time from sending a record to
+ * receiving it, one record after the other.
+ */
+export const kafkaE2eLatency: Program = {
+  name: 'kafka-e2e-latency.sh',
+  run: (ctx) => runTool(ctx, (output) => run(ctx, output)),
+};
+
+async function run(ctx: ProgramContext, output: ToolOutput): Promise<ExitCode> {
+  if (ctx.args.length !== 5 && ctx.args.length !== 6) terse(output, usage);
+  try {
+    await measure(ctx, output, await readTest(ctx));
+    return 0;
+  } catch (error) {
+    const described = describeError(error);
+    if (error instanceof Error) output.err(error.message);
+    output.err(described);
+    return 1;
+  }
+}
+
+async function readTest(ctx: ProgramContext): Promise<Test> {
+  const [servers = '', topic = '', records = '', acks = '', recordBytes = '', file = ''] = ctx.args;
+  const test = {
+    topic,
+    records: javaInteger(records),
+    acks,
+    recordBytes: javaInteger(recordBytes),
+  };
+  if (acks !== '1' && acks !== 'all') {
+    const message = 'Latency testing requires synchronous acknowledgement. Please use 1 or all';
+    throw new JavaError('java.lang.IllegalArgumentException', message);
+  }
+  const negative = [test.records, test.recordBytes].find((each) => each < 0);
+  if (negative !== undefined) {
+    throw new JavaError('java.lang.NegativeArraySizeException', `${negative}`);
+  }
+  const given = await readPropertiesFile(ctx, file.trim() === '' ? undefined : file);
+  return {
+    ...test,
+    properties: await withSecurityFiles(ctx, { ...given, 'bootstrap.servers': servers }),
+  };
+}
+
+/**
+ * Simplified: Kafka's tool fetches again and again (`fetch.max.wait.ms=0`). A fetch that waits at
+ * the broker returns a new record just as soon.
+ */
+async function measure(ctx: ProgramContext, output: ToolOutput, test: Test): Promise<void> {
+  const { clock } = ctx;
+  const ports = clientPorts(ctx, output);
+  await createTopicIfMissing(ports, output, test);
+  const consumer = new Consumer(ports, {
+    ...test.properties,
+    'group.id': `test-group-${clock.nowMs()}`,
+    'enable.auto.commit': 'false',
+    'auto.offset.reset': 'latest',
+  });
+  const producer = toolProducer(
+    ports,
+    {
+      ...test.properties,
+      'linger.ms': '0',
+      acks: test.acks,
+    },
+    ['consumer', 'admin'],
+  );
+  try {
+    await seekToEnd(consumer, test.topic);
+    const payload = new RandomPayload(test.recordBytes, 1);
+    const latenciesMs: number[] = [];
+    for (let i = 0; i < test.records && !output.isBroken; i++) {
+      const value = payload.next();
+      const startMs = clock.monotonicMs();
+      await producer.sendAndWait({ topic: test.topic, value });
+      const received = (await consumer.poll(pollTimeoutMs)).flatMap(({ records }) => records);
+      const elapsedMs = clock.monotonicMs() - startMs;
+      check(value, received);
+      if (i % recordsPerReport === 0) output.out(`${i}\t${elapsedMs}`);
+      latenciesMs.push(elapsedMs);
+    }
+    printResults(output, latenciesMs);
+    await consumer.commit();
+  } finally {
+    await consumer.close();
+    await producer.close();
+  }
+}
+
+async function createTopicIfMissing(
+  ports: ClientPorts,
+  output: ToolOutput,
+  { topic, properties }: Test,
+): Promise<void> {
+  const admin = Admin.create(ports, properties);
+  try {
+    const topics = await admin.listTopics();
+    if (topics.some(({ name }) => name === topic)) return;
+    output.out(
+      `Topic "${topic}" does not exist. Will create topic with 1 partition(s) and replication factor = 1`,
+    );
+    await admin.createTopic({ name: topic, partitionCount: 1, replicationFactor: 1, configs: {} });
+  } finally {
+    admin.close();
+  }
+}
+
+async function seekToEnd(consumer: Consumer, topic: string): Promise<void> {
+  consumer.assign(await consumer.partitionsFor(topic));
+  consumer.seekTo('latest');
+  // Finds the end offsets now, so that the first record is not missed.
+  await consumer.poll(0);
+  while (consumer.assignment.some((each) => consumer.position(each) === undefined)) {
+    await consumer.poll(1);
+  }
+}
+
+/** Throws JavaError unless exactly the sent record was received. */
+function check(sent: Uint8Array, received: readonly { readonly value: Uint8Array | null }[]): void {
+  const [first] = received;
+  if (first === undefined) {
+    throw illegalState(`poll() timed out before finding a result (timeout:[${pollTimeoutMs}ms])`);
+  }
+  const [sentText, readText] = [sent, first.value ?? new Uint8Array()].map((bytes) =>
+    new TextDecoder().decode(bytes),
+  );
+  if (sentText !== readText) {
+    throw illegalState(
+      `The message read [${readText}] did not match the message sent [${sentText}]`,
+    );
+  }
+  if (1 < received.length) {
+    throw illegalState(
+      `Only one result was expected during this test. We found [${received.length}]`,
+    );
+  }
+}
+
+function illegalState(message: string): JavaError {
+  return new JavaError('java.lang.IllegalStateException', message);
+}
+
+function printResults(output: ToolOutput, latenciesMs: readonly number[]): void {
+  const average = latenciesMs.reduce((sum, ms) => sum + ms, 0) / latenciesMs.length;
+  const sorted = latenciesMs.map(Math.floor).sort((a, b) => a - b);
+  const percentile = (share: number) => sorted[Math.floor(sorted.length * share)] ?? 0;
+  output.out(`Avg latency: ${average.toFixed(4)} ms`);
+  if (sorted.length === 0) {
+    const message = 'Index 0 out of bounds for length 0';
+    throw new JavaError('java.lang.ArrayIndexOutOfBoundsException', message);
+  }
+  output.out(
+    `Percentiles: 50th = ${percentile(0.5)}, 99th = ${percentile(0.99)}, 99.9th = ${percentile(0.999)}`,
+  );
+}

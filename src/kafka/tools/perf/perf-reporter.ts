@@ -1,0 +1,95 @@
+import type { Disposable } from '../../../base/disposable.ts';
+import type { SocketAddress } from '../../../base/network.ts';
+import type { ProgramContext } from '../../../base/program.ts';
+import type { PerfReport, RequestTotals } from '../../../base/telemetry.ts';
+import type { ClientPorts } from '../../client/connection/client-ports.ts';
+
+export interface PerfProgress extends Pick<PerfReport, 'records' | 'bytes' | 'latencySumMs'> {
+  /** Of the records since the last call. Without them, the latencies of the requests are reported. */
+  readonly latenciesMs?: ArrayLike<number>;
+}
+
+interface PerfTest
+  extends Pick<PerfReport, 'kind' | 'recordsWanted' | 'rateWanted' | 'waitsForReplicas'> {
+  readonly stats: { takeProgress(): PerfProgress };
+}
+
+const intervalMs = 1000;
+/** Sorting all latencies of a second would take time from the test. */
+const samplesMax = 2000;
+
+/** Reports a perf test's progress to the host's telemetry. Does nothing on a host without it. */
+export class PerfReporter {
+  readonly #ctx: ProgramContext;
+  readonly #requests = new Map<string, RequestTotals>();
+  readonly #requestLatenciesMs: number[] = [];
+  #test: PerfTest | undefined;
+  #startMs = 0;
+  #timer: Disposable | undefined;
+
+  constructor(ctx: ProgramContext) {
+    this.#ctx = ctx;
+  }
+
+  /** Returns the ports for the test's client, through which its requests are counted. */
+  observing(ports: ClientPorts): ClientPorts {
+    if (this.#ctx.telemetry === undefined) return ports;
+    return { ...ports, onRecordsResponse: this.#countRequest.bind(this) };
+  }
+
+  start(test: PerfTest): void {
+    if (this.#ctx.telemetry === undefined) return;
+    this.#test = test;
+    this.#startMs = this.#ctx.clock.monotonicMs();
+    this.#tick();
+  }
+
+  finish(summary: string): void {
+    this.#timer?.dispose();
+    this.#report(summary);
+  }
+
+  #tick(): void {
+    this.#report(undefined);
+    this.#timer = this.#ctx.scheduler.after(intervalMs, () => this.#tick());
+  }
+
+  #report(summary: string | undefined): void {
+    if (this.#test === undefined) return;
+    const { stats, ...test } = this.#test;
+    const ofRequests = this.#requestLatenciesMs.splice(0);
+    const { latenciesMs = ofRequests, ...progress } = stats.takeProgress();
+    this.#ctx.telemetry?.reportPerf({
+      ...test,
+      ...progress,
+      elapsedMs: this.#ctx.clock.monotonicMs() - this.#startMs,
+      recentLatencyMs: percentilesOf(latenciesMs),
+      requests: [...this.#requests.values()],
+      summary,
+    });
+  }
+
+  #countRequest({ host, port }: SocketAddress, latencyMs: number, throttleMs: number): void {
+    const key = `${host}:${port}`;
+    const { count = 0, latencySumMs = 0, throttledMs = 0 } = this.#requests.get(key) ?? {};
+    this.#requests.set(key, {
+      host,
+      count: count + 1,
+      latencySumMs: latencySumMs + latencyMs,
+      throttledMs: throttledMs + throttleMs,
+    });
+    this.#requestLatenciesMs.push(latencyMs);
+  }
+}
+
+function percentilesOf(values: ArrayLike<number>): PerfReport['recentLatencyMs'] {
+  const length = Math.min(values.length, samplesMax);
+  if (length === 0) return undefined;
+  const stride = values.length / length;
+  const sorted = Float64Array.from(
+    { length },
+    (_, i) => values[Math.floor(i * stride)] ?? 0,
+  ).sort();
+  const at = (fraction: number) => sorted[Math.floor(fraction * length)] ?? 0;
+  return { p50: at(0.5), p99: at(0.99) };
+}

@@ -1,0 +1,51 @@
+import { fileURLToPath } from 'node:url';
+import { programFile } from '../runtime/kernel/executable.ts';
+import { Kernel } from '../runtime/kernel/kernel.ts';
+import { serveKernel } from '../runtime/kernel/serve-kernel.ts';
+import type { Port } from '../runtime/port.ts';
+import { borrowStore, type ContainerBoot } from '../runtime/web-container/boot-request.ts';
+import { HomeMirror } from './home-mirror.ts';
+import { isNative, nativeCommands, startNative } from './native-process.ts';
+import { processThreads } from './process-threads.ts';
+
+/** Serves a lab from this Node process. `bundles` is the folder of the kernel's code. */
+export function serveContainerKernel(page: Port, bundles: URL): void {
+  serveKernel<ContainerBoot>(page, {
+    // Less than in a tab, because every saved byte passes through the terminal.
+    keptBytesMax: 33_554_432,
+    createKernel: (request) => createKernel(request, bundles),
+    openStore: ({ store }) => store && borrowStore(store),
+  });
+}
+
+function createKernel(request: ContainerBoot, bundles: URL): Kernel {
+  const pathOf = (name: string) => fileURLToPath(new URL(name, bundles));
+  const startThread = processThreads(bundles);
+  const commands = nativeCommands.map((name) => [
+    `/usr/bin/${name}`,
+    { content: programFile(name) },
+  ]);
+  const files = {
+    ...request.files,
+    '*': { ...Object.fromEntries(commands), ...request.files['*'] },
+  };
+  const mirrors = new Map<string, HomeMirror>();
+  const kernel: Kernel = new Kernel(
+    { ...request, files },
+    {
+      nowMs: () => Date.now(),
+      after: (delayMs, task) => void setTimeout(task, delayMs),
+      disk: { memoryBytes: request.memoryBytes },
+      // No source says that `Atomics.waitAsync` works there.
+      sharesMemory: false,
+      startWorker(kind, start, onFailure) {
+        const { name, files } = kernel.machine(start.hostname);
+        if (!isNative(start, files)) return startThread(kind, start, onFailure);
+        const mirror = mirrors.get(name) ?? new HomeMirror(files, pathOf(`../${name}`));
+        mirrors.set(name, mirror);
+        return startNative(start, mirror, pathOf('container-preload.cjs'));
+      },
+    },
+  );
+  return kernel;
+}

@@ -1,0 +1,104 @@
+import {
+  chmodSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import type { VirtualFiles } from '../runtime/kernel/virtual-files.ts';
+import { homeFolder } from '../runtime/lab-paths.ts';
+
+const fileBytesMax = 8_388_608;
+/** Packages and npm's cache stay in the container. */
+const notMirrored = /\/(node_modules|\.npm)(\/|$)/;
+
+/** The size, time and mode of a file on both sides. Undefined where it does not exist. */
+interface Stamps {
+  readonly lab: string | undefined;
+  readonly container: string | undefined;
+}
+
+/** Keeps a copy of a machine's home folder in the container's own file system, where its Node and npm see it. */
+export class HomeMirror {
+  readonly #files: VirtualFiles;
+  readonly #root: string;
+  /** As of the last copy, by the path on the machine. */
+  readonly #stamps = new Map<string, Stamps>();
+  #syncing: Promise<void> = Promise.resolve();
+
+  constructor(files: VirtualFiles, root: string) {
+    this.#files = files;
+    this.#root = root;
+  }
+
+  /** Returns where a path of the home folder is in the container. Returns other text unchanged. */
+  pathOf(text: string): string {
+    return `${text}/`.startsWith(`${homeFolder}/`) ? this.#root + text : text;
+  }
+
+  /** Copies changes in both directions. If both sides have changed a file, the machine's version wins. */
+  sync(): Promise<void> {
+    const sync = () => this.#sync();
+    this.#syncing = this.#syncing.then(sync, sync);
+    return this.#syncing;
+  }
+
+  async #sync(): Promise<void> {
+    const paths = new Set(this.#stamps.keys());
+    for (const [path, { kind }] of this.#files.walk(homeFolder)) {
+      if (notMirrored.test(path)) continue;
+      if (kind === 'file') paths.add(path);
+      else this.#makeFolder(path);
+    }
+    for (const path of new Set([...paths, ...this.#containerFiles(homeFolder)]))
+      await this.#syncFile(path);
+  }
+
+  async #syncFile(path: string): Promise<void> {
+    const before = this.#stamps.get(path);
+    const now = this.#stampsOf(path);
+    if (now === undefined) return;
+    const copy = this.pathOf(path);
+    if (now.lab !== before?.lab) {
+      if (now.lab === undefined) rmSync(copy, { force: true });
+      else {
+        writeFileSync(copy, await this.#files.read(path));
+        // The mirror must be able to read and write the copy.
+        chmodSync(copy, (this.#files.stat(path)?.mode ?? 0o644) | 0o600);
+      }
+      this.#stamps.set(path, { lab: now.lab, container: this.#stampsOf(path)?.container });
+    } else if (now.container !== before?.container) {
+      if (now.container === undefined) this.#files.remove(path);
+      else this.#files.write(path, readFileSync(copy), statSync(copy).mode & 0o777);
+      this.#stamps.set(path, { lab: this.#stampsOf(path)?.lab, container: now.container });
+    }
+  }
+
+  /** Returns undefined for a file that is too large to copy, or that is a folder on one side. */
+  #stampsOf(path: string): Stamps | undefined {
+    const lab = this.#files.stat(path);
+    const copy = statSync(this.pathOf(path), { throwIfNoEntry: false });
+    const isLarge = fileBytesMax < Math.max(lab?.sizeBytes ?? 0, copy?.size ?? 0);
+    if (isLarge || lab?.kind === 'directory' || copy?.isDirectory()) return undefined;
+    return {
+      lab: lab && `${lab.sizeBytes} ${lab.modifiedAtMs} ${lab.mode}`,
+      container: copy && `${copy.size} ${copy.mtimeMs} ${copy.mode}`,
+    };
+  }
+
+  #makeFolder(path: string): void {
+    // The learner has replaced a file by a folder.
+    if (this.#stamps.delete(path)) rmSync(this.pathOf(path), { force: true, recursive: true });
+    mkdirSync(this.pathOf(path), { recursive: true });
+  }
+
+  *#containerFiles(folder: string): Generator<string> {
+    for (const entry of readdirSync(this.pathOf(folder), { withFileTypes: true })) {
+      const path = `${folder}/${entry.name}`;
+      if (entry.isFile()) yield path;
+      else if (entry.isDirectory() && !notMirrored.test(path)) yield* this.#containerFiles(path);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Readable } from 'node:stream';
+import { directoryName, resolvePath } from '../../base/paths.ts';
+import { type ByteSink, type ExitCode, statusOfSignal } from '../../base/program.ts';
+import type { ProcessWorker } from '../runtime/kernel/kernel-process.ts';
+import type { VirtualFiles } from '../runtime/kernel/virtual-files.ts';
+import { homeFolder } from '../runtime/lab-paths.ts';
+import type { ProcessContext } from '../runtime/process/process-context.ts';
+import { runProgram } from '../runtime/process/run-program.ts';
+import { workerContext } from '../runtime/process/worker-context.ts';
+import type { ProcessStart } from '../runtime/system-calls.ts';
+import type { HomeMirror } from './home-mirror.ts';
+import { LabTunnel } from './lab-tunnel.ts';
+
+/** The commands that always run as processes of the container. `nodejs` is its Node. */
+export const nativeCommands: readonly string[] = ['nodejs', 'npm', 'npx'];
+
+const syncEveryMs = 1_000;
+
+/** Node also finds a script without its extension, or by its directory. */
+const scriptEndings = ['', '.js', '/package.json', '/index.js'];
+
+/** `node` is the container's too in a project where `npm install` has run, because only that Node sees the packages. */
+export function isNative(
+  { program, cwd, arguments: args }: ProcessStart,
+  files: VirtualFiles,
+): boolean {
+  if (program !== 'node') return nativeCommands.includes(program);
+  const script = args
+    .flatMap((word) => scriptEndings.map((ending) => resolvePath(cwd, word + ending)))
+    .find((path) => files.stat(path)?.kind === 'file');
+  for (let path = script ?? cwd; path.startsWith(homeFolder); path = directoryName(path)) {
+    if (files.stat(`${path}/package-lock.json`) !== undefined) return true;
+  }
+  return false;
+}
+
+/** Runs a command of the container as a process of the lab. `preload` is the bundle of `join-lab.ts`. */
+export function startNative(
+  start: ProcessStart,
+  mirror: HomeMirror,
+  preload: string,
+): ProcessWorker {
+  const context = workerContext(start);
+  const ended = new AbortController();
+  const run = () => runNative(context, { mirror, preload, signal: ended.signal });
+  void runProgram(context, async () => ({ name: start.program, run }));
+  return { terminate: () => ended.abort() };
+}
+
+interface NativeRun {
+  readonly mirror: HomeMirror;
+  readonly preload: string;
+  /** Aborted when the lab's process ends. */
+  readonly signal: AbortSignal;
+}
+
+async function runNative(
+  ctx: ProcessContext,
+  { mirror, preload, signal }: NativeRun,
+): Promise<ExitCode> {
+  const { program } = ctx.start;
+  const cwd = mirror.pathOf(ctx.cwd);
+  if (cwd === ctx.cwd) {
+    await ctx.stderr.write(
+      `${program}: the container sees only ${homeFolder}. Change to a directory there.\n`,
+    );
+    return 1;
+  }
+  await mirror.sync();
+  const tunnel = await LabTunnel.open(ctx, signal);
+  signal.throwIfAborted();
+  const { PATH: _path, SHELL: _shell, ...labEnv } = ctx.env;
+  const env = {
+    ...process.env,
+    ...labEnv,
+    HOME: mirror.pathOf(homeFolder),
+    PWD: cwd,
+    LAB_LINK: JSON.stringify(tunnel.link),
+    NODE_OPTIONS: `--require ${preload} ${ctx.env['NODE_OPTIONS'] ?? ''}`,
+  };
+  const args = ctx.args.map((word) => mirror.pathOf(word));
+  // A container may ignore NODE_OPTIONS.
+  const child = program.startsWith('node')
+    ? spawn('node', ['--require', preload, ...args], { cwd, env })
+    : spawn(program, args, { cwd, env });
+  const sync = () => void mirror.sync().catch(() => undefined);
+  const syncing = setInterval(sync, syncEveryMs);
+  signal.addEventListener('abort', () => {
+    clearInterval(syncing);
+    child.kill('SIGKILL');
+    sync();
+  });
+  forwardSignals(ctx, tunnel);
+  forwardInput(ctx, child).catch(() => undefined);
+  const [[exitCode]] = await Promise.all([
+    once(child, 'exit'),
+    forward(child.stdout, ctx.stdout),
+    forward(child.stderr, ctx.stderr),
+  ]);
+  await mirror.sync();
+  return exitCode ?? statusOfSignal(child.signalCode === 'SIGINT' ? 'SIGINT' : 'SIGTERM');
+}
+
+/** A busy program in a container gets no signal. The second signal therefore ends the lab's process without it. */
+function forwardSignals(ctx: ProcessContext, tunnel: LabTunnel): void {
+  for (const name of ['SIGINT', 'SIGTERM'] as const) {
+    const handler = ctx.onSignal(name, () => {
+      handler.dispose();
+      if (!tunnel.signal(name)) ctx.exit(statusOfSignal(name));
+    });
+  }
+}
+
+async function forwardInput(
+  ctx: ProcessContext,
+  { stdin }: ChildProcessWithoutNullStreams,
+): Promise<void> {
+  stdin.on('error', () => undefined);
+  for (let bytes = await ctx.stdin.read(); bytes !== null; bytes = await ctx.stdin.read()) {
+    if (!stdin.write(bytes)) await once(stdin, 'drain');
+  }
+  stdin.end();
+}
+
+async function forward(from: Readable, to: ByteSink): Promise<void> {
+  for await (const chunk of from) await to.write(new Uint8Array(chunk));
+}

@@ -1,0 +1,29 @@
+import process from 'node:process';
+import { type MessagePort, parentPort, Worker } from 'node:worker_threads';
+import { stackText } from '../../base/stack-text.ts';
+import type { KernelHost } from '../runtime/kernel/kernel-services.ts';
+import type { OnUncaught } from '../runtime/process/run-program.ts';
+import type { ProcessStart } from '../runtime/system-calls.ts';
+
+/** Returns the function that runs a process of the lab in a thread. `bundles` is the folder of the threads' code. */
+export function processThreads(bundles: URL): KernelHost['startWorker'] {
+  return (kind, start, onFailure) => {
+    const thread = new Worker(new URL(`container-${kind}.cjs`, bundles));
+    const onExit = (code: number) => onFailure(`The thread ended unexpectedly with code ${code}.`);
+    thread.on('error', (error) => onFailure(stackText(error))).on('exit', onExit);
+    thread.postMessage(start, [start.port as MessagePort]);
+    return { terminate: () => void thread.off('exit', onExit).terminate() };
+  };
+}
+
+/** Called in a thread: runs its process when the kernel has named it. */
+export function onThreadStart(run: (start: ProcessStart, onUncaught: OnUncaught) => void): void {
+  // On a Node for browsers, an open port may not keep its thread alive.
+  setInterval(() => {}, 60_000);
+  parentPort?.once('message', (start: ProcessStart) =>
+    run(start, (handler) => {
+      process.on('uncaughtException', (error) => handler(error));
+      process.on('unhandledRejection', handler);
+    }),
+  );
+}

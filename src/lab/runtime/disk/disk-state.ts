@@ -1,0 +1,46 @@
+import { FileError } from '../../../base/file-system.ts';
+
+/**
+ * What the kernel tells processes about the disk. A process decides by it whether a write fits, because a write cannot
+ * wait for an answer.
+ * - `behind`: the store is slower than the writers, who have to wait.
+ * - `full`: only the reserve is left.
+ * - `exhausted`: no file may grow.
+ */
+export type DiskState = 'ready' | 'behind' | 'full' | 'exhausted';
+
+const reserveFileBytesMax = 16_777_216;
+
+/**
+ * Throws FileError ENOSPC if a file may not grow to this size. The reserve is for small files and Kafka's internal
+ * topics. So on a full disk the editor still saves, and a cluster can still delete a topic.
+ */
+export function checkRoom(state: DiskState, path: string, sizeBytes: number): void {
+  if (state === 'ready' || state === 'behind') return;
+  const topic = path.endsWith('.log') ? partitionOf(path)?.topic : undefined;
+  const mayUseReserve = topic === undefined ? sizeBytes <= reserveFileBytesMax : isInternal(topic);
+  // A broker finds out by a trial write to this file that it has to remove deleted topics without delay.
+  const isTrial = path.endsWith('/.reserve');
+  if (state === 'exhausted' || !mayUseReserve || isTrial) {
+    throw new FileError('ENOSPC', path, 'No space left on device');
+  }
+}
+
+export interface PartitionFolder {
+  readonly folder: string;
+  readonly topic: string;
+  /** The broker has renamed the folder and will remove it. */
+  readonly isDeleted: boolean;
+}
+
+/** Returns the partition whose log segment or index has this path. */
+export function partitionOf(path: string): PartitionFolder | undefined {
+  const [, folder, topic, deleted] =
+    /^(.*\/([\w.-]+)-\d+(\.\w+-delete)?)\/\d{20}\.[a-z.]+$/.exec(path) ?? [];
+  if (folder === undefined || topic === undefined) return undefined;
+  return { folder, topic, isDeleted: deleted !== undefined };
+}
+
+export function isInternal(topic: string): boolean {
+  return topic.startsWith('__');
+}

@@ -1,0 +1,53 @@
+/// <reference lib="webworker" />
+import { BrowserScheduler } from '../../base/host/browser/browser-scheduler.ts';
+import { openBrowserDisk } from './disk/browser-disk.ts';
+import type { InTabBoot } from './host-calls.ts';
+import { IndexedLabStore } from './indexed-lab-store.ts';
+import { Kernel } from './kernel/kernel.ts';
+import type { KernelHost } from './kernel/kernel-services.ts';
+import { serveKernel } from './kernel/serve-kernel.ts';
+import { wrapPort } from './port.ts';
+import { pooledWorkers, type WarmUp, warmWorkers } from './worker-pool.ts';
+
+/** Runs the lab's kernel in this worker, or prepares for it. */
+export function runKernel(page: MessagePort | WarmUp): void {
+  if ('preload' in page) {
+    warmWorkers(page);
+    return;
+  }
+  serveKernel(wrapPort(page), {
+    keptBytesMax: 201_326_592,
+    createKernel,
+    openStore: IndexedLabStore.open,
+  });
+}
+
+async function createKernel(request: InTabBoot): Promise<Kernel> {
+  const host = await workerHost(request);
+  const disk = await openBrowserDisk(request.disk.name, request.disk.room);
+  const kernel = new Kernel(request, { ...host, disk });
+  if (request.gateway !== undefined) {
+    const { GatewayEndpoint } = await import('./gateway-endpoint.ts');
+    new GatewayEndpoint(request.gateway, kernel.switchboard, new BrowserScheduler()).listen();
+  }
+  return kernel;
+}
+
+async function workerHost({ workers, pageWorkers }: InTabBoot): Promise<Omit<KernelHost, 'disk'>> {
+  return {
+    // Firefox learned `waitAsync` late. Programs on an origin of their own cannot share memory.
+    sharesMemory:
+      !workers.node.startsWith('data:') &&
+      self.crossOriginIsolated &&
+      'SharedArrayBuffer' in self &&
+      typeof Atomics.waitAsync === 'function',
+    nowMs: () => Date.now(),
+    after: (delayMs, task) => {
+      setTimeout(task, delayMs);
+    },
+    startWorker:
+      pageWorkers === undefined
+        ? pooledWorkers(workers)
+        : (await import('./page-workers.ts')).workersOfPage(pageWorkers),
+  };
+}

@@ -1,0 +1,247 @@
+import { BrowserScheduler } from '../../base/host/browser/browser-scheduler.ts';
+import type { Connection } from '../../base/network.ts';
+import type { Signal } from '../../base/program.ts';
+import type { PerfSample } from '../../course/model/perf/perf-sample.ts';
+import type { SandboxControl } from './control/sandbox-control.ts';
+import type { HostCalls, HostEvent, KernelBoot } from './host-calls.ts';
+import type { PageConnections } from './page-connections.ts';
+import type { Port } from './port.ts';
+import {
+  type DiskUsage,
+  type KeepingState,
+  type MachineChanges,
+  type NetworkFault,
+  type Notice,
+  type RestoredLab,
+  type Sandbox,
+  SandboxFileError,
+  type SandboxFiles,
+  type SandboxNetwork,
+  type SandboxProcess,
+  type SpawnOptions,
+} from './provider.ts';
+import { RpcClient } from './rpc.ts';
+
+type KernelClient = RpcClient<HostCalls, HostEvent>;
+
+export interface SandboxPlace {
+  readonly kind: Sandbox['kind'];
+  readonly machines: readonly string[];
+  readonly inspectorUrl: string;
+  /** Ends the kernel and all processes. */
+  terminate(): void;
+}
+
+/** A running lab, as the page sees it. Its kernel is at the other end of a port: in a worker or in a WebContainer. */
+export class KernelSandbox implements Sandbox {
+  readonly kind: Sandbox['kind'];
+  readonly machines: readonly string[];
+  notices: readonly Notice[] = [];
+  restored: RestoredLab | undefined;
+  readonly files: SandboxFiles;
+  readonly network: SandboxNetwork;
+  readonly #place: SandboxPlace;
+  readonly #kernel: KernelClient;
+  readonly #scheduler = new BrowserScheduler();
+  readonly #faultListeners = new Set<FaultListener>();
+  readonly #watches = new Map<number, (path: string) => void>();
+  #connections: PageConnections | undefined;
+  #control: SandboxControl | undefined;
+  #keeping: KeepingState | undefined;
+  #keepingListener: ((state: KeepingState) => void) | undefined;
+  #perfListener: ((sample: PerfSample) => void) | undefined;
+
+  constructor(port: Port, place: SandboxPlace) {
+    const { kind, machines } = place;
+    const kernel: KernelClient = new RpcClient(port);
+    this.#place = place;
+    this.#kernel = kernel;
+    this.kind = kind;
+    this.machines = machines;
+    this.files = filesOf(kernel, this.#watches);
+    this.network = networkOf(kernel, machines, this.#faultListeners);
+    kernel.onEvent((event) => this.#handle(event));
+  }
+
+  /** Called once, before all other methods. */
+  async boot(request: KernelBoot, transfer?: readonly object[]): Promise<void> {
+    const { disk, restored } = await this.#kernel.call('boot', request, transfer);
+    this.restored = restored;
+    this.notices = disk === 'store' ? [] : [memoryNotice];
+  }
+
+  async spawn(
+    machine: string,
+    command: readonly string[],
+    options: SpawnOptions = {},
+  ): Promise<SandboxProcess> {
+    const kernel = this.#kernel;
+    const { pid } = await kernel.call('spawn', { machine, command, ...options });
+    return {
+      pid,
+      output: outputStream(kernel, pid, 'output'),
+      errors: outputStream(kernel, pid, 'errors'),
+      exit: kernel.call('waitExit', { pid }),
+      write: (data) => kernel.post('writeInput', { pid, data }),
+      end: () => kernel.post('endInput', { pid }),
+      resize: (size) => kernel.post('resize', { pid, size }),
+      kill: (signal) => kernel.post('kill', { machine, pid, signal }),
+    };
+  }
+
+  processes(machine: string) {
+    return this.#kernel.call('processes', { machine });
+  }
+
+  kill(machine: string, pid: number, signal: Signal): Promise<void> {
+    return this.#kernel.call('kill', { machine, pid, signal });
+  }
+
+  diskUsage(): Promise<DiskUsage> {
+    return this.#kernel.call('diskUsage', {});
+  }
+
+  async fetch(machine: string, port: number, path: string, init?: RequestInit): Promise<Response> {
+    const { fetchOver } = await import('../../base/http/fetch-over.ts');
+    return fetchOver(await this.connect(machine, port), `${machine}:${port}`, path, init);
+  }
+
+  /** A byte stream to a port, as a program on that machine would open it. Rejects with NetworkError. */
+  async connect(machine: string, port: number, host = machine): Promise<Connection> {
+    // A lab starts without connections of the page, so that their code can wait.
+    const { PageConnections } = await import('./page-connections.ts');
+    this.#connections ??= new PageConnections(this.#kernel, this.#scheduler);
+    return await this.#connections.open(machine, port, host);
+  }
+
+  async control(): Promise<SandboxControl> {
+    const { KernelControl } = await import('./control/kernel-control.ts');
+    this.#control ??= new KernelControl(this, this.#kernel, this.#place.inspectorUrl);
+    return this.#control;
+  }
+
+  keepNow(keepAs?: string): Promise<void> {
+    return this.#kernel.call('keepNow', { keepAs });
+  }
+
+  onKeeping(listener: (state: KeepingState) => void): void {
+    this.#keepingListener = listener;
+    if (this.#keeping !== undefined) listener(this.#keeping);
+  }
+
+  onPerfSample(listener: (sample: PerfSample) => void): void {
+    this.#perfListener = listener;
+  }
+
+  snapshotChanges(also: readonly string[] = []): Promise<MachineChanges> {
+    return this.#kernel.call('snapshotChanges', { also });
+  }
+
+  dispose(): Promise<void> {
+    this.#place.terminate();
+    this.#scheduler.close();
+    return Promise.resolve();
+  }
+
+  #handle(event: HostEvent): void {
+    switch (event.event) {
+      case 'changed':
+        this.#watches.get(event.watch)?.(event.path);
+        break;
+      case 'keeping':
+        this.#keeping = event.state;
+        this.#keepingListener?.(event.state);
+        break;
+      case 'perf':
+        this.#perfListener?.(event.sample);
+        break;
+      case 'faults':
+        for (const listener of this.#faultListeners) listener(event.faults);
+        break;
+      default:
+        this.#connections?.handle(event);
+    }
+  }
+}
+
+const memoryNotice: Notice = {
+  id: 'memory-disk',
+  text: 'This lab has no storage on a disk, so the files of the machines stay in memory.',
+};
+
+function outputStream(
+  kernel: KernelClient,
+  pid: number,
+  stream: 'output' | 'errors',
+): ReadableStream<Uint8Array> {
+  return new ReadableStream<Uint8Array>(
+    {
+      async pull(controller) {
+        const bytes = await kernel.call('readOutput', { pid, stream });
+        if (bytes === null) controller.close();
+        else controller.enqueue(bytes);
+      },
+    },
+    { highWaterMark: 1 },
+  );
+}
+
+function filesOf(kernel: KernelClient, watches: Map<number, (path: string) => void>): SandboxFiles {
+  let lastWatch = 0;
+  return {
+    read: (machine, path) => fileCall(kernel.call('readFile', { machine, path })),
+    write: (machine, path, content) =>
+      fileCall(kernel.call('writeFile', { machine, path, content })),
+    remove: (machine, path) => fileCall(kernel.call('removeFile', { machine, path })),
+    list: (machine, path) => fileCall(kernel.call('list', { machine, path })),
+    watch(machine, path, onChange) {
+      lastWatch += 1;
+      const watch = lastWatch;
+      watches.set(watch, onChange);
+      kernel.post('watch', { watch, machine, path });
+      return () => {
+        watches.delete(watch);
+        kernel.post('unwatch', { watch });
+      };
+    },
+  };
+}
+
+async function fileCall<T>(call: Promise<T>): Promise<T> {
+  try {
+    return await call;
+  } catch (cause) {
+    throw new SandboxFileError((cause as Error).message, { cause });
+  }
+}
+
+type FaultListener = (faults: readonly NetworkFault[]) => void;
+
+function networkOf(
+  kernel: KernelClient,
+  machines: readonly string[],
+  listeners: Set<FaultListener>,
+): SandboxNetwork {
+  return {
+    cut: (from, to, { oneWay = false } = {}) =>
+      kernel.call('setLink', { from, to, change: { isCut: true }, both: !oneWay }),
+    async isolate(from) {
+      const others = machines.filter((machine) => machine !== from);
+      for (const to of others) {
+        await kernel.call('setLink', { from, to, change: { isCut: true }, both: true });
+      }
+    },
+    heal: (machine, other) =>
+      kernel.call('heal', {
+        ...(machine === undefined ? {} : { machine }),
+        ...(other === undefined ? {} : { other }),
+      }),
+    delay: (from, to, delayMs, { oneWay = false } = {}) =>
+      kernel.call('setLink', { from, to, change: { delayMs }, both: !oneWay }),
+    faults: () => kernel.call('faults', {}),
+    onChange(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+  };
+}

@@ -1,0 +1,166 @@
+import { FileError } from '../../../base/file-system.ts';
+import type { ExitCode, Signal } from '../../../base/program.ts';
+import type { Port } from '../port.ts';
+import type { KernelEvent, LinkState, OpenConnection, WaitAnswer } from '../system-calls.ts';
+import { portsOf } from './connection-channels.ts';
+import type { Endpoint, EndpointIdentity } from './endpoint.ts';
+import type { Machine } from './machine.ts';
+import type { Description, Reader } from './open-file.ts';
+import type { Terminal } from './terminal.ts';
+import type { FileNode, VirtualFiles } from './virtual-files.ts';
+
+/** A worker that runs one process. */
+export interface ProcessWorker {
+  terminate(): void;
+  /** True while the worker still runs after `terminate`. Absent if `terminate` acts immediately. */
+  readonly isEnding?: boolean;
+}
+
+/** A file that a process holds open by handle. */
+export interface FileHandle {
+  readonly files: VirtualFiles;
+  readonly node: FileNode;
+  readonly path: string;
+}
+
+export interface ProcessIdentity {
+  readonly pid: number;
+  readonly machine: Machine;
+  readonly command: readonly string[];
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly cwd: string;
+  readonly startedAtMs: number;
+  readonly terminal: Terminal | undefined;
+}
+
+/** The kernel's record of a process. */
+export class KernelProcess implements Endpoint, Reader {
+  readonly pid: number;
+  readonly home: Machine;
+  readonly command: readonly string[];
+  readonly env: ProcessIdentity['env'];
+  readonly cwd: string;
+  readonly startedAtMs: number;
+  readonly terminal: Terminal | undefined;
+  parentPid: number;
+  /** The shell that started it has ended. */
+  isOrphan = false;
+  group: number;
+  readonly port: Port;
+  worker: ProcessWorker | undefined;
+  /** `ending`: the worker has ended, but the kernel still receives messages that it sent before. */
+  state: 'running' | 'stopped' | 'ending' | 'ended' = 'running';
+  stoppedBy: Signal | undefined;
+  exitCode: ExitCode = 0;
+  readonly descriptors = new Map<number, Description>();
+  readonly handles = new Map<number, FileHandle>();
+  /** Connect attempts that may be cancelled, by the process's number. */
+  readonly attempts = new Map<number, () => void>();
+  handledSignals: ReadonlySet<Signal> = new Set();
+  /** The number of messages received. The kernel uses it to see when the port has become silent. */
+  calls = 0;
+  busyMs = 0;
+  replicaWaitMs = 0;
+  /** Does not include the current wait. */
+  diskWaitMs = 0;
+  waitsForDiskSinceMs: number | undefined;
+  /** Defined while the process is told of changed files. */
+  stopFollowing: (() => void) | undefined;
+  readonly #waiters: ((answer: WaitAnswer) => void)[] = [];
+  #lastFd = 2;
+
+  constructor(identity: ProcessIdentity, parentPid: number, group: number, port: Port) {
+    this.pid = identity.pid;
+    this.home = identity.machine;
+    this.command = identity.command;
+    this.env = identity.env;
+    this.cwd = identity.cwd;
+    this.startedAtMs = identity.startedAtMs;
+    this.terminal = identity.terminal;
+    this.parentPid = parentPid;
+    this.group = group;
+    this.port = port;
+  }
+
+  get machine(): string {
+    return this.home.name;
+  }
+
+  get isGone(): boolean {
+    return this.state === 'ending' || this.state === 'ended';
+  }
+
+  /** True if the process runs in the background of its terminal's shell, or has outlived its shell. */
+  get isJob(): boolean {
+    if (this.state !== 'running') return false;
+    if (this.parentPid !== this.terminal?.leaderPid) return this.isOrphan;
+    // A script in the foreground hands the terminal to its children, but keeps it as its input.
+    const readsKeys = this.descriptors.get(0)?.file.isTerminal;
+    return !readsKeys && this.group !== this.terminal.foregroundGroup;
+  }
+
+  /** Throws FileError for a handle that is not open. */
+  file(handle: number): FileHandle {
+    const file = this.handles.get(handle);
+    if (!file) throw new FileError('EIO', '', 'Bad file handle');
+    return file;
+  }
+
+  /** Throws FileError (ENOSPC, EIO). */
+  writeFile(handle: number, position: number, bytes: Uint8Array): void {
+    const { files, node, path } = this.file(handle);
+    node.body.write(position, bytes);
+    files.changed(node, path);
+    node.unflushed.add(position, node.modifiedAtMs);
+  }
+
+  addDescriptor(description: Description): number {
+    this.#lastFd += 1;
+    this.descriptors.set(this.#lastFd, description);
+    return this.#lastFd;
+  }
+
+  tell(event: KernelEvent, transfer?: readonly object[]): void {
+    this.port.post(event, transfer);
+  }
+
+  accept(listener: number, opened: OpenConnection): void {
+    this.tell({ event: 'accept', listener, opened }, portsOf(opened.end));
+  }
+
+  reset(connection: number): void {
+    this.tell({ event: 'reset', connection });
+  }
+
+  linkChanged(connection: number, link: LinkState): void {
+    this.tell({ event: 'link', connection, link });
+  }
+
+  tap(port: Port | undefined): void {
+    if (this.isGone) return;
+    if (port === undefined) this.tell({ event: 'tap', port });
+    else this.tell({ event: 'tap', port: port.raw }, [port.raw]);
+  }
+
+  get identity(): EndpointIdentity {
+    return { pid: this.pid, command: this.command };
+  }
+
+  /** Resolves when the process ends or stops (Ctrl-Z). */
+  wait(): Promise<WaitAnswer> {
+    return new Promise((resolve) => this.#waiters.push(resolve));
+  }
+
+  answerWaiters(answer: WaitAnswer): void {
+    for (const resolve of this.#waiters.splice(0)) resolve(answer);
+  }
+
+  /** Frees everything that the process used. This is the last step when a process ends. */
+  releaseAll(): void {
+    this.stopFollowing?.();
+    for (const description of this.descriptors.values()) description.close();
+    this.descriptors.clear();
+    for (const { files, node } of this.handles.values()) files.close(node);
+    this.handles.clear();
+  }
+}

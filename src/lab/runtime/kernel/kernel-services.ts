@@ -1,0 +1,58 @@
+import type { PerfSample } from '../../../course/model/perf/perf-sample.ts';
+import type { DiskPlan, LabDisk } from '../disk/lab-disk.ts';
+import type { ProcessStart, SpawnAnswer } from '../system-calls.ts';
+import type { Daemons } from './daemons.ts';
+import type { ProcessWorker } from './kernel-process.ts';
+import type { Machine } from './machine.ts';
+import type { Description } from './open-file.ts';
+import type { ProcessTable } from './process-table.ts';
+import type { SharedWrites } from './shared-writes.ts';
+import type { Switchboard } from './switchboard.ts';
+import type { Terminal } from './terminal.ts';
+
+/** What the kernel needs from the worker in which it runs. */
+export interface KernelHost {
+  nowMs(): number;
+  after(delayMs: number, task: () => void): void;
+  /** Starts a worker for a process. Calls `onFailure` when its script cannot run. */
+  startWorker(
+    kind: 'program' | 'node',
+    start: ProcessStart,
+    onFailure: (reason: string) => void,
+  ): ProcessWorker;
+  readonly disk: DiskPlan;
+  /** Whether workers can share memory, and wait for changes in it. */
+  readonly sharesMemory: boolean;
+}
+
+export interface SpawnPlan {
+  /** The id of a process that comes back with its machine. Default: a new one. */
+  readonly pid?: number | undefined;
+  readonly machine: Machine;
+  readonly command: readonly string[];
+  /** The path to run, when `command[0]` is only the name to show. */
+  readonly path?: string | undefined;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly cwd: string;
+  /** The process takes over these files. They are closed if it cannot start. */
+  readonly descriptors: readonly [Description, Description, Description];
+  readonly terminal: Terminal | undefined;
+  readonly parentPid: number;
+  readonly group: number | undefined;
+}
+
+/** The kernel as its system calls see it. */
+export interface KernelServices {
+  readonly host: KernelHost;
+  readonly machines: ReadonlyMap<string, Machine>;
+  readonly switchboard: Switchboard;
+  readonly processes: ProcessTable;
+  readonly disk: LabDisk;
+  readonly daemons: Daemons;
+  readonly writes: SharedWrites;
+  /** Passes the progress of a perf test on to the page. */
+  onPerfSample?: (sample: PerfSample) => void;
+  /** Returns a machine or the observer, which is not in `machines`. Throws ProcessError for an unknown name. */
+  machine(name: string): Machine;
+  spawn(plan: SpawnPlan): SpawnAnswer;
+}

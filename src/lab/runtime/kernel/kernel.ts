@@ -1,0 +1,178 @@
+import { unreachable } from '../../../base/assert.ts';
+import { ProcessError } from '../../../base/program.ts';
+import { LabDisk } from '../disk/lab-disk.ts';
+import type { KernelBoot } from '../host-calls.ts';
+import { observerName } from '../observer.ts';
+import { openChannel, type Port } from '../port.ts';
+import { type Handlers, serveCalls } from '../rpc.ts';
+import type { ProcessStart, SpawnAnswer, SystemCalls } from '../system-calls.ts';
+import { ringConnectionsMax } from './connection-channels.ts';
+import { Daemons } from './daemons.ts';
+import { descriptorCalls } from './descriptor-calls.ts';
+import { findExecutable, programFile } from './executable.ts';
+import { fileCalls } from './file-calls.ts';
+import { lookUpHost } from './hosts-file.ts';
+import { KernelProcess } from './kernel-process.ts';
+import type { KernelHost, KernelServices, SpawnPlan } from './kernel-services.ts';
+import { labCalls } from './lab-calls.ts';
+import { createMachine, type Machine } from './machine.ts';
+import { networkCalls } from './network-calls.ts';
+import { processCalls } from './process-calls.ts';
+import { ProcessTable } from './process-table.ts';
+import { SharedWrites } from './shared-writes.ts';
+import { Switchboard } from './switchboard.ts';
+import { telemetryCalls } from './telemetry-calls.ts';
+
+/** The exit status after a crash, as after SIGSEGV. */
+const damagedMemoryExitCode = 139;
+
+/** The operating system of a lab: machines, processes, files and network. It does not depend on a browser. */
+export class Kernel implements KernelServices {
+  readonly host: KernelHost;
+  readonly machines: ReadonlyMap<string, Machine>;
+  readonly switchboard: Switchboard;
+  readonly processes: ProcessTable;
+  readonly #observer: Machine;
+  readonly daemons = new Daemons();
+  readonly disk: LabDisk;
+  readonly writes: SharedWrites;
+
+  constructor(boot: KernelBoot, host: KernelHost) {
+    this.host = host;
+    const later = (delayMs: number, task: () => void) => host.after(delayMs, task);
+    this.disk = new LabDisk(host.disk, later);
+    const machines = new Map<string, Machine>();
+    for (const name of boot.machines) {
+      const files = { ...boot.files['*'], ...boot.files[name] };
+      const plan = { name, machines: boot.machines, files, env: boot.env };
+      const machine = createMachine(plan, () => host.nowMs(), this.disk);
+      machine.files.markUnchanged();
+      machines.set(name, machine);
+    }
+    this.machines = machines;
+    const observer = { name: observerName, machines: boot.machines, files: observerFiles };
+    this.#observer = createMachine(observer, () => host.nowMs(), this.disk);
+    this.writes = new SharedWrites(later, (process) =>
+      this.processes.terminate(process, damagedMemoryExitCode),
+    );
+    this.switchboard = new Switchboard(
+      boot.gateway === undefined ? boot.machines : [...boot.machines, boot.gateway.host],
+      openChannel,
+      host.sharesMemory ? ringConnectionsMax : 0,
+      (name, sought) => lookUpHost((machines.get(name) ?? this.#observer).files, sought),
+    );
+    this.processes = new ProcessTable(this.switchboard, later, (process) =>
+      this.writes.remove(process),
+    );
+    this.disk.onState((state) => this.processes.tellAll({ event: 'disk', state }));
+  }
+
+  /** Throws ProcessError for an unknown machine. */
+  machine(name: string): Machine {
+    const machine = name === observerName ? this.#observer : this.machines.get(name);
+    if (!machine) throw new ProcessError(`${name}: no such machine`);
+    return machine;
+  }
+
+  spawn(plan: SpawnPlan): SpawnAnswer {
+    const { machine, command, cwd } = plan;
+    const sought = plan.path ?? command[0] ?? '';
+    const found = findExecutable(machine.files, sought, cwd, plan.env['PATH'] ?? '');
+    if (found.kind === 'failure') {
+      for (const description of plan.descriptors) description.close();
+      return found;
+    }
+    const given = command.slice(1);
+    switch (found.kind) {
+      case 'program':
+        return this.#start(plan, found.name === 'node' ? 'node' : 'program', found.name, given);
+      case 'node':
+        return this.#start(plan, 'node', 'node', [found.path, ...given]);
+      case 'script':
+        return this.#start(plan, 'program', 'bash', [found.path, ...given]);
+      default:
+        return unreachable(found);
+    }
+  }
+
+  #start(
+    plan: SpawnPlan,
+    kind: 'program' | 'node',
+    program: string,
+    programArguments: readonly string[],
+  ): { readonly pid: number } {
+    const { machine, command, terminal } = plan;
+    const pid = plan.pid ?? this.processes.takePid();
+    const group = plan.group ?? pid;
+    const [near, far] = openChannel();
+    const { env, cwd } = plan;
+    const identity = { pid, machine, command, env, cwd, startedAtMs: this.host.nowMs(), terminal };
+    const process = new KernelProcess(identity, plan.parentPid, group, near);
+    plan.descriptors.forEach((description, fd) => {
+      process.descriptors.set(fd, description);
+    });
+    this.processes.add(process);
+    this.#serve(process);
+    const isTerminal = (fd: 0 | 1 | 2) => plan.descriptors[fd].file.isTerminal;
+    const start: ProcessStart = {
+      port: far.raw,
+      program,
+      command,
+      arguments: programArguments,
+      env: plan.env,
+      cwd: plan.cwd,
+      pid,
+      parentPid: plan.parentPid,
+      group,
+      hostname: machine.name,
+      machines: [...this.machines.keys()],
+      terminals: [isTerminal(0), isTerminal(1), isTerminal(2)],
+      size: terminal?.size,
+      sharesMemory: this.host.sharesMemory,
+      disk: this.disk.state,
+    };
+    process.worker = this.host.startWorker(kind, start, (reason) => this.#failed(process, reason));
+    return { pid };
+  }
+
+  /** Called when the worker could not start or has crashed. */
+  #failed(process: KernelProcess, reason: string): void {
+    try {
+      process.descriptors
+        .get(2)
+        ?.file.write(new TextEncoder().encode(`${reason}\n`))
+        ?.catch(() => {});
+    } catch {
+      // The output has no reader.
+    }
+    this.processes.terminate(process, 1);
+  }
+
+  #serve(process: KernelProcess): void {
+    const handlers: Handlers<SystemCalls> = {
+      ...descriptorCalls(process),
+      ...fileCalls(this, process),
+      ...networkCalls(this, process),
+      ...processCalls(this, process),
+      ...telemetryCalls(this, process),
+      ...labCalls(this),
+      shareWrites: ({ memory }) => this.writes.add(process, memory),
+    };
+    serveCalls(countCalls(this.writes.takenBefore(process.port), process), handlers);
+  }
+}
+
+function countCalls(port: Port, process: KernelProcess): Port {
+  const onMessage = (handler: (message: unknown) => void) =>
+    port.onMessage((message) => {
+      process.calls += 1;
+      handler(message);
+    });
+  return { ...port, onMessage };
+}
+
+const observerFiles = Object.fromEntries(
+  ['cluster-watcher', 'topic-watcher', 'drawing-watcher', 'state-sampler', 'checker'].map(
+    (name) => [`/usr/bin/${name}`, { content: programFile(name) }],
+  ),
+);

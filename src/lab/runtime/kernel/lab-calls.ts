@@ -1,0 +1,51 @@
+import type { ProcessInfo } from '../../../base/program.ts';
+import { homeFolder } from '../lab-paths.ts';
+import type { Handlers } from '../rpc.ts';
+import type { LabState, LinkRequest, SystemCalls } from '../system-calls.ts';
+import type { KernelServices } from './kernel-services.ts';
+import { spawnDetached } from './process-calls.ts';
+
+type Calls = Pick<
+  SystemCalls,
+  'labState' | 'labSignal' | 'labRestart' | 'labLosePower' | 'labLink'
+>;
+
+/** Implements the lab's switches: stopping and starting servers, and cutting and restoring the network. */
+export function labCalls(kernel: KernelServices): Handlers<Calls> {
+  const { processes } = kernel;
+  return {
+    labState: () => labState(kernel),
+    labSignal: ({ machine, pid, signal }) =>
+      processes.kill(kernel.machine(machine).name, pid, signal),
+    labRestart: ({ machine }) => restart(kernel, machine),
+    labLosePower: ({ machine }) => kernel.machine(machine).files.losePower(homeFolder),
+    labLink: (request) => setLink(kernel, request),
+  };
+}
+
+/** Starts the last background programs of a machine, except those that still run. */
+export function restart(kernel: KernelServices, machine: string): readonly ProcessInfo[] {
+  const { daemons, processes } = kernel;
+  const ended = daemons.of(machine).filter(({ pid }) => processes.get(pid) === undefined);
+  return ended.map(({ request }) => spawnDetached(kernel, kernel.machine(machine), request));
+}
+
+/** Throws ProcessError for an unknown machine. */
+export function setLink(kernel: KernelServices, request: LinkRequest): void {
+  const [from, to] = [kernel.machine(request.from).name, kernel.machine(request.to).name];
+  kernel.switchboard.setLink({ ...request, from, to });
+}
+
+export function labState({ machines, processes, switchboard, daemons }: KernelServices): LabState {
+  const ended = (name: string) =>
+    daemons.of(name).filter(({ pid }) => processes.get(pid) === undefined);
+  return {
+    machines: [...machines.keys()].map((name) => ({
+      name,
+      processes: processes.list(name),
+      listening: switchboard.listeningOn(name),
+      ended: ended(name).map(({ request }) => request.command),
+    })),
+    faults: switchboard.faults(),
+  };
+}

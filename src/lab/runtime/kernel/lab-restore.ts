@@ -1,0 +1,107 @@
+import { FileError } from '../../../base/file-system.ts';
+import { ProcessError } from '../../../base/program.ts';
+import type { RestoredLab } from '../provider.ts';
+import type { KernelServices } from './kernel-services.ts';
+import {
+  type SavedDaemon,
+  type SavedLab,
+  type SavedMachine,
+  type SavedPage,
+  savedPageBytes,
+} from './lab-store.ts';
+import type { Machine } from './machine.ts';
+import { spawnWithoutParent } from './process-calls.ts';
+import type { FileNode } from './virtual-files.ts';
+
+/**
+ * Copies a saved lab onto fresh machines and starts its background programs. Calls `onFile` with each file and its id.
+ */
+export async function restoreLab(
+  kernel: KernelServices,
+  { index, pages }: SavedLab,
+  onFile: (node: FileNode, id: number) => void,
+): Promise<RestoredLab> {
+  const pagesOf = Map.groupBy(pages, ({ file }) => file);
+  for (const [name, saved] of Object.entries(index.machines)) {
+    const machine = kernel.machines.get(name);
+    if (machine !== undefined) await restoreFiles(machine, saved, { pagesOf, onFile });
+  }
+  for (const { from, to, ...change } of index.faults) {
+    kernel.switchboard.setLink({ from, to, change, both: false });
+  }
+  const lostJobs: Record<string, readonly string[]> = {};
+  for (const [name, saved] of Object.entries(index.machines)) {
+    const machine = kernel.machines.get(name);
+    if (machine !== undefined) lostJobs[name] = restorePrograms(kernel, machine, saved);
+  }
+  return { savedAtMs: index.savedAtMs, tooLarge: index.tooLarge, lostJobs };
+}
+
+/** No process has this id. */
+const noPid = 0;
+
+/** Returns the command lines of those that do not run again. */
+function restorePrograms(
+  kernel: KernelServices,
+  machine: Machine,
+  { daemons, jobs = [], shellJobs = [] }: SavedMachine,
+): readonly string[] {
+  const lost = [...shellJobs];
+  const start = (saved: SavedDaemon) => {
+    try {
+      return saved.hasEnded ? noPid : spawnWithoutParent(kernel, machine, saved, saved.pid);
+    } catch (error) {
+      // The learner has removed the program or the folder of its output. The lab starts without it.
+      if (!(error instanceof ProcessError || error instanceof FileError)) throw error;
+      lost.push(saved.command.join(' '));
+      return noPid;
+    }
+  };
+  kernel.daemons.set(
+    machine.name,
+    daemons.map((request) => ({ pid: start(request), request })),
+  );
+  for (const job of jobs) {
+    // A restarted perf test would repeat all its records, and its output would reach no terminal.
+    if (job.command[0]?.endsWith('-perf-test.sh')) {
+      lost.push(job.command.join(' '));
+      continue;
+    }
+    const process = kernel.processes.get(start(job));
+    if (process !== undefined) process.isOrphan = true;
+  }
+  return lost;
+}
+
+async function restoreFiles(
+  { files }: Machine,
+  { nodes, removed }: SavedMachine,
+  {
+    pagesOf,
+    onFile,
+  }: {
+    readonly pagesOf: ReadonlyMap<number, readonly SavedPage[]>;
+    readonly onFile: (node: FileNode, id: number) => void;
+  },
+): Promise<void> {
+  for (const path of removed) files.remove(path);
+  for (const { path, mode, file } of nodes) {
+    if (file === undefined) {
+      files.makeDirectory(path);
+      continue;
+    }
+    const node = files.create(path, mode);
+    for (const { page, bytes } of pagesOf.get(file.id) ?? []) {
+      node.body.write(page * savedPageBytes, bytes);
+      await files.disk.caughtUp();
+    }
+    node.body.truncate(file.sizeBytes);
+    onFile(node, file.id);
+    files.close(node);
+  }
+  // Writing a file changes the time of its folder. So set all times at the end.
+  for (const { path, mode, modifiedAtMs } of nodes) {
+    files.changeMode(path, mode);
+    files.changeTime(path, modifiedAtMs);
+  }
+}

@@ -1,0 +1,124 @@
+import { resolvePath } from '../../../base/paths.ts';
+import { ProcessError, type ProcessInfo } from '../../../base/program.ts';
+import type { Handlers } from '../rpc.ts';
+import type { DetachedSpawn, SpawnAnswer, SpawnRequest, SystemCalls } from '../system-calls.ts';
+import type { KernelProcess } from './kernel-process.ts';
+import type { KernelServices } from './kernel-services.ts';
+import type { Machine } from './machine.ts';
+import { Description, nullFile, RegularOpenFile } from './open-file.ts';
+
+type Calls = Pick<
+  SystemCalls,
+  | 'processes'
+  | 'kill'
+  | 'killGroup'
+  | 'spawn'
+  | 'spawnDetached'
+  | 'wait'
+  | 'adopt'
+  | 'releaseAdopted'
+  | 'handleSignals'
+  | 'exit'
+  | 'stopSelf'
+  | 'setForeground'
+  | 'setTerminalMode'
+  | 'terminalSize'
+>;
+
+/** System calls on processes and on the controlling terminal. */
+export function processCalls(kernel: KernelServices, process: KernelProcess): Handlers<Calls> {
+  const { processes } = kernel;
+  return {
+    processes: () => processes.list(process.machine),
+    kill({ pid, signal }) {
+      const target = processes.get(pid);
+      // A process may also signal its child on another machine (ssh).
+      if (target?.parentPid === process.pid) processes.signal(target, signal);
+      else processes.kill(process.machine, pid, signal);
+    },
+    killGroup: ({ group, signal }) => processes.signalGroup(group, signal),
+    spawn: (request) => spawn(kernel, process, request),
+    spawnDetached: (request) => spawnDetached(kernel, process.home, request),
+    wait: ({ pid }) => processes.wait(pid),
+    adopt: (job) => ({
+      pid: processes.adopt({ ...job, owner: process, startedAtMs: kernel.host.nowMs() }),
+    }),
+    releaseAdopted: ({ pid }) => processes.releaseAdopted(process, pid),
+    handleSignals({ signals }) {
+      process.handledSignals = new Set(signals);
+    },
+    exit: ({ code }) => processes.finish(process, code),
+    stopSelf: () => processes.stop(process, 'SIGTSTP'),
+    setForeground: ({ group }) => process.terminal?.setForeground(group),
+    setTerminalMode: ({ isRaw }) => process.terminal?.setRaw(isRaw),
+    terminalSize: () => process.terminal?.size,
+  };
+}
+
+function spawn(kernel: KernelServices, process: KernelProcess, request: SpawnRequest): SpawnAnswer {
+  const [input, output, errors] = request.fds.map((fd) => {
+    const description = process.descriptors.get(fd);
+    if (!description) throw new ProcessError(`${fd}: Bad file descriptor`);
+    return description;
+  });
+  if (!input || !output || !errors) throw new ProcessError('three descriptors are needed');
+  const isRemote = request.machine !== undefined;
+  const machine = isRemote ? kernel.machine(request.machine) : process.home;
+  const env = isRemote ? { ...request.env, ...machine.environment } : request.env;
+  return kernel.spawn({
+    machine,
+    command: request.command,
+    path: request.path,
+    env,
+    cwd: request.cwd,
+    descriptors: [input.share(), output.share(), errors.share()],
+    terminal: process.terminal,
+    parentPid: process.pid,
+    group: request.group,
+  });
+}
+
+const initPid = 1;
+export const nullPath = '/dev/null';
+
+/** Starts a server and remembers it for `lab start`. Throws like `spawnWithoutParent`. */
+export function spawnDetached(
+  kernel: KernelServices,
+  machine: Machine,
+  request: DetachedSpawn,
+): ProcessInfo {
+  const pid = spawnWithoutParent(kernel, machine, request);
+  const isRunning = (other: number) => kernel.processes.get(other) !== undefined;
+  kernel.daemons.add(machine.name, { pid, request }, isRunning);
+  return { pid, parentPid: initPid, command: request.command, startedAtMs: kernel.host.nowMs() };
+}
+
+/**
+ * Starts a process and returns its id. Throws ProcessError when the program does not exist. `oldPid` is the id that the
+ * process had before its machine was restored.
+ */
+export function spawnWithoutParent(
+  kernel: KernelServices,
+  machine: Machine,
+  request: DetachedSpawn,
+  oldPid?: number,
+): number {
+  const path = resolvePath(request.cwd, request.outputPath);
+  const output = new Description(
+    path === nullPath ? nullFile : new RegularOpenFile(machine.files, path, 'append'),
+  );
+  const { command, env, cwd } = request;
+  const answer = kernel.spawn({
+    pid: oldPid,
+    machine,
+    command,
+    env,
+    cwd,
+    descriptors: [new Description(nullFile), output, output.share()],
+    terminal: undefined,
+    parentPid: initPid,
+    group: undefined,
+  });
+  if (!('pid' in answer)) throw new ProcessError(`${answer.path}: ${answer.reason}`);
+  return answer.pid;
+}

@@ -1,0 +1,53 @@
+import type { BrokerUsage } from '../../../course/model/perf/perf-sample.ts';
+import type { Handlers } from '../rpc.ts';
+import type { SystemCalls } from '../system-calls.ts';
+import type { KernelProcess } from './kernel-process.ts';
+import type { KernelServices } from './kernel-services.ts';
+
+type Calls = Pick<SystemCalls, 'addBusyTime' | 'addReplicaWait' | 'waitForDisk' | 'reportPerf'>;
+
+/** System calls by which processes report where their time goes. */
+export function telemetryCalls(kernel: KernelServices, process: KernelProcess): Handlers<Calls> {
+  return {
+    addBusyTime({ busyMs }) {
+      process.busyMs += busyMs;
+    },
+    addReplicaWait({ waitMs }) {
+      process.replicaWaitMs += waitMs;
+    },
+    waitForDisk({ isWaiting }) {
+      const nowMs = kernel.host.nowMs();
+      process.diskWaitMs = diskWaitOf(process, nowMs);
+      process.waitsForDiskSinceMs = isWaiting ? nowMs : undefined;
+    },
+    reportPerf({ report }) {
+      // A test that a check or a service runs is not one of the learner's runs.
+      if (process.terminal === undefined) return;
+      const { machine, pid, cwd, command, busyMs } = process;
+      kernel.onPerfSample?.({
+        report,
+        process: { machine, pid, cwd, command },
+        busyMs,
+        brokers: brokerUsages(kernel),
+        roundTripMs: Object.fromEntries(
+          report.requests.map(({ host }) => [host, kernel.switchboard.roundTripMs(machine, host)]),
+        ),
+      });
+    },
+  };
+}
+
+function brokerUsages({ machines, processes, host }: KernelServices): readonly BrokerUsage[] {
+  return [...machines.keys()]
+    .flatMap((machine) => processes.list(machine))
+    .filter(({ command }) => command[0]?.endsWith('kafka-server-start.sh'))
+    .flatMap(({ pid }) => processes.get(pid) ?? [])
+    .map((broker) => {
+      const { pid, busyMs, replicaWaitMs } = broker;
+      return { pid, busyMs, replicaWaitMs, diskWaitMs: diskWaitOf(broker, host.nowMs()) };
+    });
+}
+
+function diskWaitOf(process: KernelProcess, nowMs: number): number {
+  return process.diskWaitMs + nowMs - (process.waitsForDiskSinceMs ?? nowMs);
+}

@@ -1,0 +1,240 @@
+import { transform } from 'sucrase';
+import { isJava } from '../../../base/is-java.ts';
+import { directoryName, resolvePath } from '../../../base/paths.ts';
+import { asciiTwinOf } from '../../../base/wide-punctuation.ts';
+import { type labPackageNames, packagesPath } from '../node-modules.ts';
+import { builtinModules } from './builtin-modules.ts';
+import { watchGrowth } from './growth-watch.ts';
+import { loadKafkajs } from './kafkajs-loader.js';
+import type { MirrorFiles } from './mirror-files.ts';
+import { evaluateFile } from './program-frames.ts';
+import { nodeRuntime } from './runtime.ts';
+import { createLoopWatch, withWatchedLoops } from './watched-loops.ts';
+
+interface LoadedModule {
+  exports: unknown;
+  readonly filename: string;
+  readonly id: string;
+  loaded: boolean;
+}
+// biome-ignore lint/complexity/useMaxParams: Node's own module wrapper
+type Compiled = (
+  exports: unknown,
+  require: (name: string) => unknown,
+  module: LoadedModule,
+  filename: string,
+  directory: string,
+  meta: object,
+  loop: () => void,
+  grow: typeof watchGrowth,
+) => unknown;
+
+/** Packages that come with the lab; loaded before a program that names them starts. */
+const packages: Record<(typeof labPackageNames)[number], () => Promise<{ default: unknown }>> = {
+  kafkajs: loadKafkajs,
+  'brokerlab/streams': async () => ({ default: await import('./streams.ts') }),
+};
+const extensions = ['', '.ts', '.js', '.mjs', '.cjs', '.mts', '.cts', '.json'];
+
+/**
+ * Node's modules over the machine's files: TypeScript and `import` become CommonJS (sucrase), each file a
+ * function on its own lines, so that a stack names the learner's file and line. The entry may await at top level.
+ */
+export class ModuleLoader {
+  readonly #files: MirrorFiles;
+  readonly #modules = new Map<string, LoadedModule>();
+  readonly #packages = new Map<string, unknown>();
+  #lessonPackages: ReadonlyMap<string, () => unknown> = new Map();
+  readonly #onLoop = createLoopWatch({
+    nowMs: () => performance.now(),
+    soon: (task) => nodeRuntime().context.scheduler.soon(task),
+  });
+
+  constructor(files: MirrorFiles) {
+    this.#files = files;
+  }
+
+  /** Reads the lesson's `packages`, if it has any. Each one runs when a program first imports it. */
+  async addLessonPackages(): Promise<void> {
+    if (this.#files.get(packagesPath) === undefined) return;
+    const text = decoder.decode(await this.#files.readFresh(packagesPath));
+    await this.#loadPackagesIn(text);
+    const module = { exports: {}, filename: packagesPath, id: packagesPath, loaded: true };
+    this.#call(toFunction(text, packagesPath, false), module);
+    this.#lessonPackages = new Map(Object.entries(module.exports));
+  }
+
+  /** Runs the program's first file. */
+  async runEntry(path: string): Promise<void> {
+    const filename = this.#findFile(path);
+    if (filename === undefined) throw notFound(path, undefined);
+    await this.#loadPackages(filename, new Set());
+    await this.#run(filename, true);
+  }
+
+  /** Runs a program given as text (`node -e`). */
+  async runText(text: string, directory: string): Promise<void> {
+    const filename = `${directory}/[eval]`;
+    await this.#loadPackagesIn(text);
+    const module: LoadedModule = { exports: {}, filename, id: filename, loaded: false };
+    await this.#call(compile(text, filename, true), module);
+  }
+
+  /** Packages cannot be loaded inside `require`; so the files that a program can reach are read first. */
+  async #loadPackages(filename: string, seen: Set<string>): Promise<void> {
+    if (seen.has(filename) || filename.endsWith('.json')) return;
+    seen.add(filename);
+    const text = decoder.decode(this.#files.read(filename));
+    await this.#loadPackagesIn(text);
+    for (const [, , name = ''] of text.matchAll(/(['"])(\.{1,2}\/[^'"\n]+|\/[^'"\n]+)\1/g)) {
+      const found = this.#findFile(resolvePath(directoryName(filename), name));
+      if (found !== undefined) await this.#loadPackages(found, seen);
+    }
+  }
+
+  async #loadPackagesIn(text: string): Promise<void> {
+    for (const [name, load] of Object.entries(packages)) {
+      if (this.#packages.has(name) || !new RegExp(`['"]${name}['"]`).test(text)) continue;
+      this.#packages.set(name, (await load()).default);
+    }
+  }
+
+  #run(filename: string, isEntry: boolean): unknown {
+    const known = this.#modules.get(filename);
+    if (known) return known.exports;
+    const module: LoadedModule = { exports: {}, filename, id: filename, loaded: false };
+    this.#modules.set(filename, module);
+    const text = decoder.decode(this.#files.read(filename));
+    if (filename.endsWith('.json')) {
+      module.exports = JSON.parse(text);
+      return module.exports;
+    }
+    const result = this.#call(compile(text, filename, isEntry), module);
+    module.loaded = true;
+    return isEntry ? result : module.exports;
+  }
+
+  #call(code: Compiled, module: LoadedModule): unknown {
+    const { filename } = module;
+    const directory = directoryName(filename);
+    const require = Object.assign((name: string) => this.#require(String(name), filename), {
+      main: module,
+      cache: {},
+      resolve: (name: string) => this.#resolve(name, filename),
+    });
+    const meta = { url: `file://${filename}`, filename, dirname: directory };
+    const { exports } = module;
+    return code.call(
+      exports,
+      exports,
+      require,
+      module,
+      filename,
+      directory,
+      meta,
+      this.#onLoop,
+      watchGrowth,
+    );
+  }
+
+  #require(name: string, from: string): unknown {
+    const builtin = builtinModules.get(name.replace(/^node:/, ''));
+    if (builtin) return builtin();
+    if (this.#packages.has(name)) return this.#packages.get(name);
+    const load = this.#lessonPackages.get(name);
+    return load ? load() : this.#run(this.#resolve(name, from), false);
+  }
+
+  /** Throws as Node does when there is no such module. */
+  #resolve(name: string, from: string): string {
+    if (/^\.{0,2}\//.test(name) || name === '.' || name === '..') {
+      const found = this.#findFile(resolvePath(directoryName(from), name));
+      if (found !== undefined) return found;
+      throw notFound(name, from);
+    }
+    for (let folder = directoryName(from); ; folder = directoryName(folder)) {
+      const found = this.#findPackage(`${folder === '/' ? '' : folder}/node_modules/${name}`);
+      if (found !== undefined) return found;
+      if (folder === '/') throw notFound(name, from);
+    }
+  }
+
+  #findFile(path: string): string | undefined {
+    for (const extension of extensions) {
+      const entry = this.#files.get(path + extension);
+      if (entry && !entry.isDirectory) return path + extension;
+    }
+    // TypeScript's way: an import of `./x.js` may mean `./x.ts`.
+    const source = path.replace(/\.([cm]?)js$/, '.$1ts');
+    if (source !== path && this.#files.get(source)) return source;
+    return this.#files.get(path)?.isDirectory ? this.#findPackage(path) : undefined;
+  }
+
+  #findPackage(path: string): string | undefined {
+    if (this.#files.get(path)?.isDirectory === true) {
+      const description = this.#files.get(`${path}/package.json`)?.bytes;
+      const { main = 'index' } = description
+        ? (JSON.parse(decoder.decode(description)) as { main?: string })
+        : {};
+      return this.#findFile(resolvePath(path, main));
+    }
+    return path.includes('/node_modules/') ? this.#findFile(path) : undefined;
+  }
+}
+
+const decoder = new TextDecoder();
+
+function compile(text: string, filename: string, isEntry: boolean): Compiled {
+  const isTypeScript = !/\.[cm]?js$/.test(filename);
+  const source = withWatchedLoops(text.replace(/^#!.*/, '').replaceAll('import.meta', '__meta'));
+  let code: string;
+  try {
+    code = transform(source, {
+      transforms: isTypeScript ? ['typescript', 'imports'] : ['imports'],
+      disableESTransforms: true,
+      keepUnusedImports: !isTypeScript,
+      filePath: filename,
+    }).code;
+  } catch (error) {
+    throw syntaxError(error as Error, filename, text);
+  }
+  return toFunction(code, filename, isEntry);
+}
+
+function toFunction(code: string, filename: string, isEntry: boolean): Compiled {
+  const head = `(${isEntry ? 'async ' : ''}function(exports,require,module,__filename,__dirname,__meta,__loop,__grow){`;
+  return evaluateFile(`${head}${code}\n})`, filename) as Compiled;
+}
+
+const javaAdvice =
+  'This file is Java, and the lab has no JVM. In a .ts file, the editor offers the program in TypeScript.';
+
+function syntaxError(error: Error, filename: string, text: string): Error {
+  const [, line = '', column = ''] = /\((\d+):(\d+)\)/.exec(error.message) ?? [];
+  const message = error.message
+    .replace(/^Error transforming [^:]*: /, '')
+    .replace(/ \(\d+:\d+\)$/, '');
+  const result = new SyntaxError(message);
+  result.stack = `${filename}:${line}:${column}\n\nSyntaxError: ${message}`;
+  const sign =
+    text
+      .split('\n')
+      [Number(line) - 1]?.slice(Number(column) - 1)
+      .trimStart()[0] ?? '';
+  const ascii = asciiTwinOf(sign);
+  if (isJava(text)) result.stack += `\n\n${javaAdvice}`;
+  else if (text.split('\n')[Number(line) - 1]?.includes('->'))
+    result.stack += '\n\nIn TypeScript, a lambda’s arrow (箭头) is =>, not ->.';
+  else if (ascii)
+    result.stack += `\n\n${sign} is Chinese punctuation (中文标点). Type ${ascii} instead.`;
+  return result;
+}
+
+function notFound(name: string, from: string | undefined): Error {
+  const stack = from === undefined ? '' : `\nRequire stack:\n- ${from}`;
+  const error = new Error(`Cannot find module '${name}'${stack}`);
+  return Object.assign(error, {
+    code: 'MODULE_NOT_FOUND',
+    requireStack: from === undefined ? [] : [from],
+  });
+}

@@ -1,0 +1,37 @@
+import { stackText } from '../../../base/stack-text.ts';
+
+// biome-ignore lint/security/noGlobalEval: running the learner's program is what this worker is for
+const evaluate = globalThis.eval;
+/** Safari ignores `sourceURL`. It tells only the line of evaluated code, so there each file gets lines of its own. */
+const namesFiles = evaluate('new Error().stack\n//# sourceURL=/named.js').includes('/named.js');
+const ranges: { readonly filename: string; readonly linesBefore: number }[] = [];
+let linesTaken = 0;
+
+/** The folder of this worker's own code. In a container, stack traces have paths instead of URLs. */
+const ownCode = import.meta.url
+  .replace(/(src\/lab\/runtime\/nodejs\/)?[^/]*$/, '')
+  .replace('file://', '');
+
+/** Evaluates a file of the learner in a scope of its own, so that errors name its file and line. */
+export function evaluateFile(code: string, filename: string): unknown {
+  if (namesFiles) return evaluate(`${code}\n//# sourceURL=${filename.replaceAll(' ', '%20')}`);
+  const linesBefore = linesTaken;
+  ranges.push({ filename, linesBefore });
+  linesTaken += code.split('\n').length;
+  return evaluate('\n'.repeat(linesBefore) + code);
+}
+
+/** Returns an error's stack as Node prints it, in every engine. */
+export function programStack(error: Error & { line?: number; sourceURL?: string }): string {
+  const { line = 0, sourceURL } = error;
+  const range = sourceURL === undefined && ranges.findLast(({ linesBefore }) => linesBefore < line);
+  if (!range) return stackText(error);
+  return `${error}\n    at ${range.filename}:${line - range.linesBefore}`;
+}
+
+/** Whether a line of a stack is a frame of this worker's own code, which does not help a learner. */
+export function isOwnFrame(line: string): boolean {
+  return (
+    line.includes(ownCode) || /at async (runEntry|runArguments|runNode)|\(node:internal/.test(line)
+  );
+}

@@ -1,0 +1,333 @@
+import { assert } from '../../../base/assert.ts';
+import { freeBuffer } from '../../../base/buffer-lifetime.ts';
+import {
+  type Connection,
+  type ConnectionHandler,
+  NetworkError,
+  type SocketAddress,
+} from '../../../base/network.ts';
+import type { Scheduler } from '../../../base/scheduler.ts';
+import type { ChannelEnd, LinkState, OpenConnection } from '../system-calls.ts';
+import type { Outbox, Outgoing } from './outbox.ts';
+import {
+  type ControlPacket,
+  joinChunks,
+  type Packet,
+  type PacketChannel,
+} from './packet-channel.ts';
+import { PortChannel } from './port-channel.ts';
+import { RingChannel } from './ring-channel.ts';
+
+/** A chunk of at least this size that spans its buffer travels by itself; others are copied together. */
+const travelsAloneBytes = 65_536;
+
+/** Outgoing data stays in chunks, so that a channel copies it only once. */
+type OutgoingPacket = readonly Uint8Array[] | ControlPacket;
+
+/** One end of a connection. Bytes go from worker to worker, not through the kernel. */
+export class WorkerConnection implements Connection, Outgoing {
+  readonly local: SocketAddress;
+  readonly remote: SocketAddress;
+  /** The kernel's; both ends have the same. */
+  readonly number: number;
+  /** Whether this end opened the connection. */
+  readonly isClient: boolean;
+  readonly #channel: PacketChannel;
+  readonly #scheduler: Scheduler;
+  readonly #outbox: Outbox;
+  readonly #onClosed: () => void;
+  /** Present while the frame inspector is open. It sees each outgoing packet. */
+  tap: PacketTap | undefined;
+  #handler: ConnectionHandler | undefined;
+  #link: LinkState;
+  /** Data of this turn, or data that waits for credit. */
+  #waiting: Uint8Array[] = [];
+  #waitingBytes = 0;
+  #creditBytes: number;
+  /** A receiver grants new credit after this many bytes. Credit for each packet would cost as much as the packet. */
+  readonly #creditStepBytes: number;
+  #takenBytes = 0;
+  #isPaused = false;
+  #isHeldBack = false;
+  #isEnding = false;
+  #isRemoteEnded = false;
+  #isClosed = false;
+  #needsDrain = false;
+  /** Received while paused. */
+  #received: Packet[] = [];
+  /** Packets that wait because the link is cut or slow. */
+  #held: OutgoingPacket[] = [];
+  /** How many of the held packets have a timer. */
+  #timedCount = 0;
+
+  constructor(
+    opened: OpenConnection,
+    isClient: boolean,
+    process: ConnectionProcess,
+    onClosed: () => void,
+  ) {
+    this.number = opened.connection;
+    this.isClient = isClient;
+    this.local = opened.local;
+    this.remote = opened.remote;
+    this.#link = opened.link;
+    this.#scheduler = process.scheduler;
+    this.#outbox = process.outbox;
+    this.#onClosed = onClosed;
+    this.#channel = openChannel(opened.end, process.scheduler);
+    this.#creditBytes = this.#channel.windowBytes;
+    this.#creditStepBytes = this.#creditBytes / 4;
+  }
+
+  get bufferedBytes(): number {
+    return this.#waitingBytes;
+  }
+
+  start(handler: ConnectionHandler): void {
+    assert(this.#handler === undefined, 'a connection has one handler');
+    this.#handler = handler;
+    this.#channel.onPacket((packet) => this.#receive(packet));
+  }
+
+  write(chunks: readonly Uint8Array[]): boolean {
+    if (this.#isClosed || this.#isEnding) return true;
+    for (const chunk of chunks) {
+      this.#addWaiting(chunk);
+    }
+    this.#outbox.addConnection(this);
+    if (this.#waitingBytes <= this.#creditBytes) return true;
+    this.#needsDrain = true;
+    return false;
+  }
+
+  #addWaiting(chunk: Uint8Array): void {
+    const { chunkBytesMax } = this.#channel;
+    for (let at = 0; at < chunk.length; at += chunkBytesMax) {
+      this.#waiting.push(
+        chunk.length <= chunkBytesMax ? chunk : chunk.subarray(at, at + chunkBytesMax),
+      );
+    }
+    this.#waitingBytes += chunk.length;
+  }
+
+  release(chunk: Uint8Array): void {
+    if (this.#channel instanceof RingChannel) freeBuffer(chunk);
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): void {
+    if (!this.#isPaused) return;
+    this.#isPaused = false;
+    this.#scheduler.soon(() => this.#deliver());
+  }
+
+  /** Pauses and resumes the connection on behalf of the process's host. */
+  setHeld(isHeld: boolean): void {
+    this.#isHeldBack = isHeld;
+    if (!isHeld) this.#scheduler.soon(() => this.#deliver());
+  }
+
+  end(): void {
+    if (this.#isClosed || this.#isEnding) return;
+    this.#isEnding = true;
+    this.#outbox.addConnection(this);
+  }
+
+  dispose(): void {
+    if (this.#isClosed) return;
+    this.#outbox.send();
+    if (this.#isClosed) return;
+    this.#send(0 < this.#waitingBytes ? 'reset' : 'close');
+    this.#close();
+  }
+
+  /** Called when the peer's process has ended. Its earlier data is delivered first. */
+  peerIsGone(): void {
+    this.#channel.peerIsGone();
+  }
+
+  setLink(link: LinkState): void {
+    this.#link = link;
+    this.#releaseHeld();
+  }
+
+  #receive(packet: Packet): void {
+    if (this.#isClosed) return;
+    if (typeof packet === 'number') {
+      this.#creditBytes += packet;
+      this.#outbox.sendFiles();
+      this.sendPending();
+    } else if (this.#isPaused || this.#isHeldBack || 0 < this.#received.length)
+      this.#received.push(packet);
+    else this.#handle(packet);
+  }
+
+  #deliver(): void {
+    while (!this.#isPaused && !this.#isHeldBack && !this.#isClosed) {
+      const packet = this.#received.shift();
+      if (packet === undefined) return;
+      this.#handle(packet);
+    }
+  }
+
+  #handle(packet: Packet): void {
+    if (packet instanceof ArrayBuffer) this.#take(packet);
+    else if (packet === 'reset') {
+      this.#close(new NetworkError('ECONNRESET', 'Connection reset by peer'));
+    } else {
+      this.#endRemote();
+      if (packet === 'close') this.#close();
+    }
+  }
+
+  #take(bytes: ArrayBuffer): void {
+    this.#takenBytes += this.#channel.sizeBytes(bytes.byteLength);
+    if (this.#creditStepBytes <= this.#takenBytes) {
+      this.#send(this.#takenBytes);
+      this.#takenBytes = 0;
+    }
+    this.#outbox.sendSoonAfter(() => this.#handler?.onData(new Uint8Array(bytes)));
+  }
+
+  #endRemote(): void {
+    if (this.#isRemoteEnded) return;
+    this.#isRemoteEnded = true;
+    this.#handler?.onEnd?.();
+    this.#closeWhenBothEnded();
+  }
+
+  /** Sends as much waiting data as the credit allows. */
+  sendPending(): void {
+    if (this.#isClosed) return;
+    for (;;) {
+      const count = this.#countOfNextPacket();
+      if (count === 0) break;
+      const packet = this.#waiting.splice(0, count);
+      const length = lengthOf(packet);
+      this.#waitingBytes -= length;
+      this.#creditBytes -= this.#channel.sizeBytes(length);
+      this.#send(packet);
+    }
+    if (0 < this.#waitingBytes) return;
+    if (this.#needsDrain) {
+      this.#needsDrain = false;
+      this.#handler?.onDrain?.();
+    }
+    if (this.#isEnding && this.#waitingBytes === 0) this.#sendEnd();
+  }
+
+  /** Returns how many waiting chunks the next packet takes. Returns 0 without data or credit. */
+  #countOfNextPacket(): number {
+    const largestNeedBytes = this.#channel.windowBytes - this.#creditStepBytes;
+    let count = 0;
+    let bytes = 0;
+    for (const chunk of this.#waiting) {
+      const total = bytes + chunk.length;
+      // A chunk larger than the window is sent when the peer has taken all others. The peer may still owe the credit of
+      // one step.
+      const neededBytes = Math.min(this.#channel.sizeBytes(total), largestNeedBytes);
+      if (this.#creditBytes < neededBytes) break;
+      if (0 < count && (this.#channel.packetBytesMax < total || travelsAlone(chunk))) break;
+      count += 1;
+      bytes = total;
+      if (travelsAlone(chunk)) break;
+    }
+    return count;
+  }
+
+  #hasSentEnd = false;
+
+  #sendEnd(): void {
+    if (this.#hasSentEnd) return;
+    this.#hasSentEnd = true;
+    this.#send('end');
+    this.#closeWhenBothEnded();
+  }
+
+  #closeWhenBothEnded(): void {
+    if (this.#hasSentEnd && this.#isRemoteEnded) this.#close();
+  }
+
+  #send(packet: OutgoingPacket): void {
+    if (!this.#link.isCut && this.#link.delayMs === 0 && this.#held.length === 0) {
+      this.#post(packet);
+      return;
+    }
+    this.#held.push(packet);
+    this.#releaseHeld();
+  }
+
+  /** Sends held packets in order, each after the link's delay. Simplified: after a cut, the delay starts again. */
+  #releaseHeld(): void {
+    const batch = this.#held.length - this.#timedCount;
+    if (this.#link.isCut || batch === 0) return;
+    if (this.#link.delayMs === 0) {
+      // The last timer sends the rest.
+      if (0 < this.#timedCount) return;
+      for (const packet of this.#held.splice(0)) this.#post(packet);
+      this.#finishWhenSent();
+      return;
+    }
+    this.#timedCount += batch;
+    this.#scheduler.after(this.#link.delayMs, () => {
+      this.#timedCount -= batch;
+      if (!this.#link.isCut) for (const packet of this.#held.splice(0, batch)) this.#post(packet);
+      this.#finishWhenSent();
+      this.#releaseHeld();
+    });
+  }
+
+  #post(packet: OutgoingPacket): void {
+    if (typeof packet === 'object') {
+      this.tap?.take(joinChunks(packet), this.#link.delayMs);
+      this.#channel.sendBytes(packet);
+    } else this.#channel.send(packet);
+  }
+
+  #close(error?: NetworkError): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#waiting = [];
+    this.#waitingBytes = 0;
+    this.#received = [];
+    this.#finishWhenSent();
+    this.#handler?.onClose(error);
+  }
+
+  /** The process keeps a closed connection until a cut or slow link has delivered everything. */
+  #finishWhenSent(): void {
+    if (!this.#isClosed || 0 < this.#held.length) return;
+    this.#channel.close();
+    this.#onClosed();
+  }
+}
+
+/** Looks at packets as they leave, and keeps none of their buffers. */
+export interface PacketTap {
+  take(packet: ArrayBuffer, agoMs: number): void;
+}
+
+/** What a connection needs from its process. */
+export interface ConnectionProcess {
+  readonly scheduler: Scheduler;
+  readonly outbox: Outbox;
+}
+
+function openChannel(end: ChannelEnd, scheduler: Scheduler): PacketChannel {
+  return end.kind === 'rings'
+    ? new RingChannel(end, scheduler)
+    : new PortChannel(end.port, scheduler);
+}
+
+function travelsAlone(chunk: Uint8Array): boolean {
+  return travelsAloneBytes <= chunk.length && chunk.length === chunk.buffer.byteLength;
+}
+
+function lengthOf(chunks: readonly Uint8Array[]): number {
+  let length = 0;
+  for (const chunk of chunks) length += chunk.length;
+  return length;
+}

@@ -1,0 +1,218 @@
+import type { Signal } from '../../base/program.ts';
+import type { PerfSample } from '../../course/model/perf/perf-sample.ts';
+import type { SandboxControl } from './control/sandbox-control.ts';
+
+/**
+ * Where a lab runs. Two implementations: in-tab machines (workers, always there) and WebContainer
+ * (StackBlitz's Node, on demand). The site knows nothing else about what is behind it.
+ */
+export interface SandboxProvider {
+  readonly kind: 'in-tab' | 'webcontainer';
+  /** Loads code ahead, also that of these programs, so that the next boot is quick. Starts no machine. */
+  warmUp?(programs?: readonly string[]): void;
+  /** Rejects with SandboxUnavailableError when this provider cannot be had; its message is for the learner. */
+  boot(options: BootOptions): Promise<Sandbox>;
+}
+
+export interface BootOptions {
+  /** Such as `['worker1']`; each becomes a machine with that host name. */
+  readonly machines: readonly string[];
+  /** Files laid over a fresh machine, by machine ('*' is every machine), then by absolute path. */
+  readonly files: Readonly<Record<string, Readonly<Record<string, FileContent>>>>;
+  /** Called for each event, for the lab's status line. */
+  readonly onProgress?: (step: string) => void;
+  /** Called if the running machines are lost, as when a container crashes. */
+  readonly onFailure?: (reason: string) => void;
+  readonly signal?: AbortSignal;
+  /**
+   * The id under which the browser keeps the machines. A lab that was kept under it comes back instead of
+   * fresh machines.
+   */
+  readonly keepAs?: string;
+  /** In-tab machines only. With a gateway, learners' programs run on an origin of their own. */
+  readonly gateway?: Gateway | undefined;
+  /**
+   * In-tab machines only, for a stranger's code. Programs run on an origin of their own and have no network but the
+   * lab's. The boot fails where the host or the browser cannot give that.
+   */
+  readonly isConfined?: boolean;
+  /** More environment variables for all machines. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
+}
+
+/**
+ * A host outside the lab that the machines know by name, such as the Kafka cluster of a class. Each connection to it is
+ * a WebSocket.
+ */
+export interface Gateway {
+  readonly host: string;
+  readonly ports: readonly number[];
+  /** The port is added, such as `ws://laptop:4321/classroom/kafka/9092`. If one server is down, the next one is used. */
+  readonly urls: readonly string[];
+  /** The first message of each WebSocket. Tells the server which browser it is. */
+  readonly token: string;
+}
+
+/** A lab that came back as it was. */
+export interface RestoredLab {
+  readonly savedAtMs: number;
+  /** Partitions whose records were too many to keep, such as `test-0`. */
+  readonly tooLarge: readonly string[];
+  /** The command lines of background jobs that did not come back, by machine. */
+  readonly lostJobs: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The disk that all machines of a lab share. */
+export interface DiskUsage {
+  readonly usedBytes: number;
+  readonly sizeBytes: number;
+  readonly isFull: boolean;
+  /** What the learner could delete, largest first. */
+  readonly largest: readonly SpaceUser[];
+}
+
+export interface SpaceUser {
+  readonly kind: 'topic' | 'file';
+  /** The name of a topic or the path of a file. */
+  readonly name: string;
+  /** For a topic, one of the machines that have a replica. */
+  readonly machine: string;
+  readonly sizeBytes: number;
+}
+
+export type KeepingState =
+  /** Saving works again after a failure. */
+  | { readonly kind: 'kept' }
+  /** The browser's storage is full or blocked, so the machines end with the page. */
+  | { readonly kind: 'failed'; readonly reason: string }
+  /** Another tab now saves under this lab's id, or has deleted the lab. These machines are no longer saved. */
+  | { readonly kind: 'taken-over' }
+  /** These partitions will be empty when the lab comes back. */
+  | { readonly kind: 'too-large'; readonly partitions: readonly string[] };
+
+export interface FileContent {
+  readonly content: string | Uint8Array;
+  /** Without it 0o755 for what begins with `#!`, else 0o644. */
+  readonly mode?: number;
+}
+
+export interface Sandbox {
+  readonly kind: SandboxProvider['kind'];
+  readonly machines: readonly string[];
+  /** What the lab could not have (a disk, a WebContainer), for the learner to see. */
+  readonly notices: readonly Notice[];
+  readonly files: SandboxFiles;
+  readonly network: SandboxNetwork;
+  spawn(
+    machine: string,
+    command: readonly string[],
+    options?: SpawnOptions,
+  ): Promise<SandboxProcess>;
+  processes(machine: string): Promise<readonly SandboxProcessInfo[]>;
+  kill(machine: string, pid: number, signal: Signal): Promise<void>;
+  diskUsage(): Promise<DiskUsage>;
+  /** HTTP to a port of a machine. */
+  fetch(machine: string, port: number, path: string, init?: RequestInit): Promise<Response>;
+  /** What stands around the machines. */
+  control(): Promise<SandboxControl>;
+  /** Set when the machines came back as they were kept. */
+  readonly restored: RestoredLab | undefined;
+  /** Saves the machines now, such as before the page is left. With `keepAs`, they are saved under that new id from now on. */
+  keepNow(keepAs?: string): Promise<void>;
+  /** Calls back when the machines, or a part of them, will be lost after a reload. */
+  onKeeping(listener: (state: KeepingState) => void): void;
+  /** Calls back once a second for each perf test that was started from a terminal. */
+  onPerfSample(listener: (sample: PerfSample) => void): void;
+  /** Returns the files that were edited since the boot. Those in `also`, named `<machine><path>`, count as edited. */
+  snapshotChanges(also?: readonly string[]): Promise<MachineChanges>;
+  dispose(): Promise<void>;
+}
+
+/**
+ * Small files (256 KiB at most) that differ from a fresh machine's, by machine and absolute path; null
+ * for one that was removed. Logs, data folders and `/tmp` are not among them.
+ */
+export type MachineChanges = Readonly<Record<string, Readonly<Record<string, FileContent | null>>>>;
+
+export interface Notice {
+  readonly id: 'memory-disk' | 'provider-fallback';
+  readonly text: string;
+}
+
+export interface SpawnOptions {
+  readonly cwd?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  /** With a terminal the process gets a tty (line editing, Ctrl-C); without, plain pipes. */
+  readonly terminal?: TerminalSize;
+}
+
+export interface TerminalSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+export interface SandboxProcess {
+  readonly pid: number;
+  /** stdout; with a terminal stderr too. One reader. Back-pressure reaches the process. */
+  readonly output: ReadableStream<Uint8Array>;
+  /** stderr. With a terminal, an empty stream. */
+  readonly errors: ReadableStream<Uint8Array>;
+  readonly exit: Promise<number>;
+  /** Bytes to stdin or, with a terminal, keys. */
+  write(data: string): void;
+  /** Ends stdin. */
+  end(): void;
+  resize(size: TerminalSize): void;
+  kill(signal: Signal): void;
+}
+
+export interface SandboxProcessInfo {
+  readonly pid: number;
+  readonly command: readonly string[];
+}
+
+export interface SandboxFiles {
+  /** Rejects with SandboxFileError when there is no such file. */
+  read(machine: string, path: string): Promise<Uint8Array>;
+  write(machine: string, path: string, content: string | Uint8Array): Promise<void>;
+  remove(machine: string, path: string): Promise<void>;
+  list(
+    machine: string,
+    path: string,
+  ): Promise<readonly { name: string; kind: 'file' | 'directory' }[]>;
+  /** Calls back after a file under `path` changed; answers the unsubscriber. */
+  watch(machine: string, path: string, onChange: (path: string) => void): () => void;
+}
+
+export interface SandboxNetwork {
+  /** Nothing passes between the two; one way: what `a` sends to `b` is lost, `b` is heard. */
+  cut(a: string, b: string, options?: LinkOptions): Promise<void>;
+  /** Cuts a machine off from all others. */
+  isolate(machine: string): Promise<void>;
+  /** All links are whole and fast; or those of one machine, or those between two. */
+  heal(machine?: string, other?: string): Promise<void>;
+  /** 0 for none; one way: only what `a` sends to `b`. */
+  delay(a: string, b: string, delayMs: number, options?: LinkOptions): Promise<void>;
+  /** The directions that are cut or slow just now. */
+  faults(): Promise<readonly NetworkFault[]>;
+  /** Calls back after each change, whoever made it; answers the unsubscriber. */
+  onChange(listener: (faults: readonly NetworkFault[]) => void): () => void;
+}
+
+export interface LinkOptions {
+  readonly oneWay?: boolean;
+}
+
+export interface NetworkFault {
+  readonly from: string;
+  readonly to: string;
+  readonly isCut: boolean;
+  readonly delayMs: number;
+}
+
+export class SandboxUnavailableError extends Error {
+  override readonly name = 'SandboxUnavailableError';
+}
+export class SandboxFileError extends Error {
+  override readonly name = 'SandboxFileError';
+}

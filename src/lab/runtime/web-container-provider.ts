@@ -1,0 +1,36 @@
+import containerFilesUrl from '../../../sandboxes/container/libs/container-files.bin?url';
+import jqUrl from '../../../sandboxes/jq/libs/jq.bin?url';
+import inspectorUrl from './inspector-worker.ts?worker&url';
+import { kafkaHomeFiles } from './kafka-home.ts';
+import { WebContainerProvider } from './web-container/web-container-boot.ts';
+
+/** The package reads the same global, for a service that is hosted elsewhere. */
+const service: string =
+  Reflect.get(globalThis, 'WEBCONTAINER_API_IFRAME_URL') ?? 'https://stackblitz.com';
+
+/** The package takes a key only before its first boot. */
+let hasBooted = false;
+
+/** WebContainer on this site. */
+export const webContainerProvider = (apiKey = ''): WebContainerProvider =>
+  new WebContainerProvider({
+    bootContainer: async () => {
+      const { WebContainer, configureAPIKey } = await import('@webcontainer/api');
+      if (apiKey !== '' && !hasBooted) configureAPIKey(apiKey);
+      hasBooted = true;
+      return await WebContainer.boot({ coep: 'require-corp', workdirName: 'lab' });
+    },
+    probe: (signal) =>
+      fetch(new URL('/headless?coep=require-corp', service), { mode: 'no-cors', signal }),
+    obstacle: () =>
+      globalThis.crossOriginIsolated
+        ? undefined
+        : 'WebContainer needs a page that is cross-origin isolated (https or localhost, and COOP and COEP headers).',
+    async containerFiles() {
+      const [{ body }, jq] = await Promise.all([fetch(containerFilesUrl), fetch(jqUrl)]);
+      const tree = await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).json();
+      return { ...tree, 'jq.bin': { file: { contents: new Uint8Array(await jq.arrayBuffer()) } } };
+    },
+    systemFiles: kafkaHomeFiles(),
+    inspectorUrl,
+  });

@@ -1,0 +1,178 @@
+import type { ByteSink, ByteSource } from '../../base/program.ts';
+
+/** A line longer than this is cut into several. */
+const lineLengthMax = 64 * 1024 * 1024;
+const encoder = new TextEncoder();
+
+export function toBytes(data: string | Uint8Array): Uint8Array {
+  return typeof data === 'string' ? encoder.encode(data) : data;
+}
+
+export async function* chunksOf(source: ByteSource): AsyncGenerator<Uint8Array> {
+  for (let chunk = await source.read(); chunk !== null; chunk = await source.read()) yield chunk;
+}
+
+/**
+ * Returns the lines of a stream without their newlines. Bytes that are no UTF-8 become U+FFFD.
+ * `onUnterminated` is called before a last line that has no newline.
+ */
+export async function* readLines(
+  source: ByteSource,
+  delimiter: string | RegExp = '\n',
+  onUnterminated?: () => void,
+): AsyncGenerator<string> {
+  const decoder = new TextDecoder();
+  let rest = '';
+  for (;;) {
+    const chunk = await source.read();
+    rest += chunk === null ? decoder.decode() : decoder.decode(chunk, { stream: true });
+    const lines = rest.split(delimiter);
+    rest = lines.pop() ?? '';
+    yield* lines;
+    if (lineLengthMax < rest.length || (chunk === null && rest !== '')) {
+      onUnterminated?.();
+      yield rest;
+      rest = '';
+    }
+    if (chunk === null) return;
+  }
+}
+
+/** Returns all bytes of a stream. Throws an error beyond `sizeMax`. */
+export async function readAll(source: ByteSource, sizeMax = 256 * 1024 ** 2): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of chunksOf(source)) {
+    size += chunk.length;
+    if (sizeMax < size) throw new Error(`input is larger than ${sizeMax / 1024 ** 2} MiB`);
+    chunks.push(chunk);
+  }
+  return concatenate(chunks);
+}
+
+export async function readText(source: ByteSource, sizeMax?: number): Promise<string> {
+  return new TextDecoder().decode(await readAll(source, sizeMax));
+}
+
+export function concatenate(chunks: readonly Uint8Array[]): Uint8Array {
+  const [only] = chunks;
+  if (chunks.length === 1 && only !== undefined) return only;
+  const result = new Uint8Array(chunks.reduce((size, chunk) => size + chunk.length, 0));
+  let at = 0;
+  for (const chunk of chunks) {
+    result.set(chunk, at);
+    at += chunk.length;
+  }
+  return result;
+}
+
+/** A source that has this content. */
+export function sourceOf(content: string | Uint8Array): ByteSource {
+  let rest: Uint8Array | null = toBytes(content);
+  return {
+    isTerminal: false,
+    read() {
+      const chunk = rest;
+      rest = null;
+      return Promise.resolve(chunk?.length === 0 ? null : chunk);
+    },
+  };
+}
+
+/** Keeps what is written to it, up to a limit. */
+export class OutputCollector implements ByteSink {
+  readonly isTerminal = false;
+  readonly #chunks: Uint8Array[] = [];
+  readonly #sizeMax: number;
+  #size = 0;
+
+  constructor(sizeMax = 64 * 1024 ** 2) {
+    this.#sizeMax = sizeMax;
+  }
+
+  get isCut(): boolean {
+    return this.#sizeMax < this.#size;
+  }
+
+  get text(): string {
+    return new TextDecoder().decode(concatenate(this.#chunks));
+  }
+
+  write(data: string | Uint8Array): Promise<void> {
+    this.#size += data.length;
+    if (!this.isCut) this.#chunks.push(toBytes(data).slice());
+    return Promise.resolve();
+  }
+}
+
+const flushLength = 32_768;
+
+/** Gathers lines into larger writes. */
+export class LineWriter {
+  readonly #sink: ByteSink;
+  #text = '';
+
+  constructor(sink: ByteSink) {
+    this.#sink = sink;
+  }
+
+  /** Returns undefined when the caller need not wait. */
+  write(text: string): Promise<void> | undefined {
+    this.#text += text;
+    return this.#text.length < flushLength ? undefined : this.flush();
+  }
+
+  async flush(): Promise<void> {
+    const text = this.#text;
+    this.#text = '';
+    if (text !== '') await this.#sink.write(text);
+  }
+
+  /** The same source, but each read flushes first. A pipeline on a live stream shows each line as it comes. */
+  flushingBefore(source: ByteSource): ByteSource {
+    return {
+      isTerminal: source.isTerminal,
+      read: async () => {
+        await this.flush();
+        return source.read();
+      },
+    };
+  }
+}
+
+export interface LineLimits {
+  readonly delimiter: string;
+  readonly countMax?: number | undefined;
+  /** Reads exactly `countMax` characters, delimiters included. */
+  readonly isExact?: boolean;
+  readonly isAbandoned: () => boolean;
+}
+
+/** A source that takes back what was read too much. */
+interface UnreadableSource {
+  readUnless(isAbandoned: () => boolean): Promise<Uint8Array | null>;
+  unread(bytes: Uint8Array): void;
+}
+
+/** Reads one line and leaves what follows it in the source. */
+export async function readLine(
+  source: UnreadableSource,
+  { delimiter, countMax = Number.POSITIVE_INFINITY, isExact = false, isAbandoned }: LineLimits,
+): Promise<{ text: string; isComplete: boolean }> {
+  const decoder = new TextDecoder();
+  let text = '';
+  while (text.length < countMax) {
+    const chunk = await source.readUnless(isAbandoned);
+    if (chunk === null) return { text: text + decoder.decode(), isComplete: false };
+    const at = isExact ? -1 : chunk.indexOf(delimiter.charCodeAt(0));
+    const line = decoder.decode(at === -1 ? chunk : chunk.subarray(0, at), { stream: true });
+    const taken = line.slice(0, countMax - text.length);
+    text += taken;
+    if (taken.length < line.length) source.unread(chunk.subarray(toBytes(taken).length));
+    else if (at !== -1) {
+      source.unread(chunk.subarray(at + 1));
+      break;
+    }
+  }
+  return { text, isComplete: true };
+}

@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import type { Language } from '../../course/model/course-config.ts';
+import {
+  joinLab,
+  type LabFile,
+  type LabSettings,
+  type LessonWords,
+  labFileSchema,
+  lessonWordsSchema,
+} from '../../course/model/lesson.ts';
+import { projectRoot } from '../../testing/project-root.ts';
+
+/** The languages of our own course. */
+export const languages: readonly Language[] = ['zh', 'en'];
+
+const root = join(projectRoot, 'lessons');
+
+export interface LessonFiles {
+  readonly file: LabFile;
+  readonly words: LessonWords;
+  /** The settings of `lab.yaml`, combined with the texts in the lesson's language. */
+  readonly lab: LabSettings;
+  /** The text below the front matter. */
+  readonly body: string;
+}
+
+/** Lists the ids of all lessons, such as `03-kraft/02-three-nodes`. */
+export function lessonIds(): readonly string[] {
+  return readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('/lab.yaml'))
+    .map((path) => path.slice(0, -'/lab.yaml'.length))
+    .sort();
+}
+
+/** Reads a lesson from its folder. Throws if a file does not match its schema. */
+export function readLesson(id: string, lang: Language): LessonFiles {
+  const file = labFileSchema.parse(parse(readFileSync(join(root, id, 'lab.yaml'), 'utf8')));
+  const text = readFileSync(join(root, id, `${lang}.mdx`), 'utf8');
+  const [, frontMatter = '', body = ''] = /^---\n(.*?)\n---\n(.*)$/s.exec(text) ?? [];
+  const words = lessonWordsSchema.parse(parse(frontMatter));
+  return { file, words, lab: joinLab(file, words), body };
+}

@@ -1,0 +1,175 @@
+import type { Disposable } from '../../base/disposable.ts';
+import { shownBytes } from '../../base/shown-bytes.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { GroupAdmin } from '../../kafka/client/admin/group-admin.ts';
+import type { PartitionInfo } from '../../kafka/client/connection/client-metadata.ts';
+import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
+import { Consumer } from '../../kafka/client/consumer/consumer.ts';
+import type { PartitionRecords } from '../../kafka/client/consumer/consumer-types.ts';
+
+/**
+ * The end of each partition of a topic, and the positions of its consumer groups. Diagrams show
+ * this.
+ */
+export interface TopicReport {
+  readonly partitions: readonly PartitionTail[];
+  readonly groups: readonly GroupPosition[];
+}
+
+export interface PartitionTail
+  extends Pick<PartitionInfo, 'partition' | 'leader' | 'replicas' | 'isr'> {
+  /** The high watermark. */
+  readonly endOffset: number;
+  /** The newest records, oldest first. */
+  readonly records: readonly ShownRecord[];
+}
+
+export interface ShownRecord {
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string;
+}
+
+export interface GroupPosition {
+  readonly groupId: string;
+  readonly partition: number;
+  /** The offset of the record that the group reads next. Undefined until the group commits one. */
+  readonly offset: number | undefined;
+  /** The client id of the member that has the partition. */
+  readonly member: string | undefined;
+}
+
+const sampleEveryMs = 700;
+const recordsMax = 12;
+const partitionsMax = 24;
+const pollsMax = 50;
+/** ListOffsets returns the end of a partition for this timestamp. */
+const latestTimestamp = -1;
+const groupsMax = 8;
+
+/** Reads a small topic and the groups that consume it, and reports when something has changed. */
+export class TopicWatcher implements Disposable {
+  readonly #ports: ClientPorts;
+  readonly #topic: string;
+  readonly #onReport: (report: TopicReport) => void;
+  readonly #admin: Admin;
+  readonly #consumer: Consumer;
+  #reported = '';
+  #isDisposed = false;
+
+  constructor(
+    ports: ClientPorts,
+    { bootstrapServers, topic }: { readonly bootstrapServers: string; readonly topic: string },
+    onReport: (report: TopicReport) => void,
+  ) {
+    const properties = {
+      'bootstrap.servers': bootstrapServers,
+      'allow.auto.create.topics': 'false',
+      'default.api.timeout.ms': '2000',
+      'auto.offset.reset': 'earliest',
+      'fetch.max.wait.ms': '100',
+    };
+    this.#ports = ports;
+    this.#topic = topic;
+    this.#onReport = onReport;
+    this.#admin = Admin.create(ports, properties);
+    this.#consumer = new Consumer(ports, properties);
+  }
+
+  /** Takes samples until it is disposed. Retries while no broker responds. */
+  async run(): Promise<void> {
+    while (!this.#isDisposed) {
+      try {
+        await this.#sample();
+      } catch {
+        // No broker responds, or a leader has moved. The last report stays.
+      }
+      await this.#pause();
+    }
+    this.#admin.close();
+    await this.#consumer.close();
+  }
+
+  dispose(): void {
+    this.#isDisposed = true;
+    this.#consumer.wakeUp();
+  }
+
+  #pause(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#ports.scheduler.after(sampleEveryMs, resolve);
+    });
+  }
+
+  async #sample(): Promise<void> {
+    const topic = (await this.#admin.listTopics()).find(({ name }) => name === this.#topic);
+    if (topic === undefined) return this.#report({ partitions: [], groups: [] });
+    const shown = topic.partitions.slice(0, partitionsMax);
+    this.#report({ partitions: await this.#tailsOf(shown), groups: await this.#groups() });
+  }
+
+  /**
+   * Reads the last offsets of each partition, and no more, so that it takes no time from a
+   * performance test. It reads them each time, because compaction and retention remove records.
+   */
+  async #tailsOf(partitions: readonly PartitionInfo[]): Promise<readonly PartitionTail[]> {
+    const led = partitions
+      .filter(({ leader }) => 0 <= leader)
+      .map(({ partition }) => ({ topic: this.#topic, partition, timestamp: latestTimestamp }));
+    this.#consumer.assign([]);
+    this.#consumer.assign(led);
+    const ends = await this.#consumer.offsetsForTimes(led);
+    for (const end of ends) this.#consumer.seek(end, Math.max(0, end.offset - recordsMax));
+    const isUnread = (end: (typeof ends)[number]) =>
+      (this.#consumer.position(end) ?? 0) < end.offset;
+    const read: PartitionRecords[] = [];
+    for (let polls = 0; ends.some(isUnread); polls += 1) {
+      if (pollsMax <= polls) throw new Error(`${this.#topic} does not respond`);
+      read.push(...(await this.#consumer.poll(200)));
+      this.#consumer.pause(ends.filter((end) => !isUnread(end)));
+    }
+    return partitions.map(({ partition, leader, replicas, isr }) => {
+      const endOffset = ends.find((end) => end.partition === partition)?.offset ?? 0;
+      const records = read
+        .flatMap((each) => (each.partition === partition ? each.records : []))
+        .filter(({ offset }) => offset < endOffset)
+        .map(({ offset, key, value }) => ({
+          offset,
+          key: key && shownBytes(key),
+          value: shownBytes(value),
+        }));
+      return { partition, leader, replicas, isr, endOffset, records };
+    });
+  }
+
+  async #groups(): Promise<readonly GroupPosition[]> {
+    const admin = new GroupAdmin(this.#admin);
+    const listed = (await admin.list()).slice(0, groupsMax);
+    const positions = await Promise.all(
+      listed.map(({ groupId }) => this.#positionsOf(admin, groupId)),
+    );
+    return positions.flat();
+  }
+
+  async #positionsOf(admin: GroupAdmin, groupId: string): Promise<readonly GroupPosition[]> {
+    const isOwn = ({ topic }: { readonly topic: string }) => topic === this.#topic;
+    const committed = (await admin.offsets(groupId)).filter(isOwn);
+    const assigned = (await admin.describe(groupId)).members.flatMap(({ clientId, assignment }) =>
+      assignment.filter(isOwn).map(({ partition }) => ({ partition, clientId })),
+    );
+    const partitions = new Set([...committed, ...assigned].map(({ partition }) => partition));
+    return [...partitions].map((partition) => ({
+      groupId,
+      partition,
+      offset: committed.find((each) => each.partition === partition)?.offset,
+      member: assigned.find((each) => each.partition === partition)?.clientId,
+    }));
+  }
+
+  #report(report: TopicReport): void {
+    const text = JSON.stringify(report);
+    if (text === this.#reported || this.#isDisposed) return;
+    this.#reported = text;
+    this.#onReport(report);
+  }
+}

@@ -1,0 +1,14 @@
+#!/usr/bin/env node
+// The command `brokerlab`.
+import { runCommandLine } from '../commands/command-line.ts';
+
+await runCommandLine(process.argv.slice(2), {
+  serve: async () => (await import('../commands/serve.ts')).serve,
+  kafka: async () => (await import('../commands/kafka.ts')).kafka,
+  efak: async () => (await import('../commands/efak.ts')).efak,
+  bridge: async () => (await import('../commands/bridge.ts')).bridge,
+  roster: async () => (await import('../commands/roster.ts')).roster,
+  new: async () => (await import('../integration/commands/new-course.ts')).newCourse,
+  check: async () => (await import('../integration/commands/check-course.ts')).checkCourse,
+  texts: async () => (await import('../integration/commands/list-texts.ts')).listTexts,
+});

@@ -1,0 +1,21 @@
+// The thread of a tool, a server or a shell in a WebContainer.
+import { readFileSync } from 'node:fs';
+import { nodeCompression } from '../../base/host/nodejs/node-compression.ts';
+import { onThreadStart } from '../../lab/container/process-threads.ts';
+import { runNamedProgram } from '../../lab/runtime/process/run-program.ts';
+import { workerContext } from '../../lab/runtime/process/worker-context.ts';
+import { programs } from '../../lab/runtime/programs.ts';
+
+/** The page mounts the archive next to the kernel's directory. */
+const jq = async () =>
+  (await import('../../lab/runtime/jq/jq-program.ts')).jqFrom(
+    readFileSync(new URL('../jq.bin', import.meta.url)),
+  );
+
+onThreadStart((start, onUncaught) =>
+  runNamedProgram(
+    workerContext(start, nodeCompression),
+    new Map([...programs, ['jq', jq]]),
+    onUncaught,
+  ),
+);

@@ -1,0 +1,31 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
+import { projectRoot } from '../../testing/project-root.ts';
+import { examplesIn, packTarball, UserProject } from '../testing/user-project.ts';
+
+async function install(source) {
+  const project = new UserProject();
+  onTestFinished(() => project.remove());
+  await project.run(`npm init -y && npm install "${source}"`);
+  return project;
+}
+
+const builtFiles = ({ folder }) =>
+  readdirSync(join(folder, 'node_modules', 'brokerlab'), { recursive: true })
+    .filter((path) => /^(build.package.[a-z-]+\.[\w.]+|dist.*\.html)$/.test(path))
+    .sort();
+
+test('an install from git has the same command and entries as the tarball, and creates a course that passes its check', async () => {
+  const fromTarball = await install(await packTarball());
+  const fromGit = await install(`git+${pathToFileURL(projectRoot)}`);
+  expect(builtFiles(fromGit)).toEqual(builtFiles(fromTarball));
+  await fromGit.start(`brokerlab kafka --port ${await freePort()}`, /runs at/);
+  await fromGit.run('brokerlab new course');
+  const course = new UserProject(join(fromGit.folder, 'course'));
+  course.write(examplesIn('WRITING.md'));
+  await course.run('npm install zod@4');
+  expect(await course.run('brokerlab check 01-basics')).toContain(' passed, 0 failed');
+});

@@ -1,0 +1,14 @@
+import { collectBuffersEarly } from '../../base/host/nodejs/buffer-garbage.ts';
+import { runProgram } from '../../base/host/nodejs/run-program.ts';
+import { programs } from '../../kafka/tools/programs.ts';
+
+/** Runs one of Kafka's tools in this process. Called by `sandboxes/kafka/bin/run.cjs`. */
+export async function main(name: string, args: readonly string[]): Promise<void> {
+  const load = programs[name];
+  if (load === undefined) {
+    process.stderr.write(`${name}: no such program in libs/; run npm run build:sandboxes\n`);
+    process.exit(127);
+  }
+  collectBuffersEarly();
+  await runProgram(await load(), args);
+}

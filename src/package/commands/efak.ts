@@ -1,0 +1,139 @@
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
+import { NetworkError } from '../../base/network.ts';
+import { resolvePath } from '../../base/paths.ts';
+import type { ProgramContext } from '../../base/program.ts';
+import { StartError } from '../../base/start-error.ts';
+import { type FileLock, lockFile } from '../../efak/programs/lock-file.ts';
+import { StoreError } from '../../efak/store/sql-database.ts';
+import { packageRoot } from '../server/package-root.ts';
+import { type Arguments, type Command, print, UsageError } from './command.ts';
+import { requirePort } from './require-port.ts';
+import { runScript } from './tools.ts';
+
+const installed = join(packageRoot, 'sandboxes', 'efak');
+const configFile = 'conf/system-config.properties';
+const databaseFile = 'db/ke.db';
+const heading = '# Written by `brokerlab efak` at each start.';
+
+export const efak: Command = {
+  summary: 'Runs the monitor EFAK on a cluster.',
+  flags: {
+    'bootstrap-server': ['HOST:PORT', 'required; several with commas'],
+    'command-config': ['FILE', "a client's properties, for TLS and the login"],
+    port: ['N', 'default: 8048'],
+    host: ['ADDRESS', 'default: 127.0.0.1'],
+    dir: ['DIR', 'for users, alerts and history; default: ./.efak'],
+    set: ['NAME=VALUE', 'a setting of EFAK, such as efak.alert.hosts=HOST; repeatable'],
+  },
+  async run(args) {
+    const servers = args.text('bootstrap-server') ?? '';
+    if (!servers.split(',').every((server) => /^ *[\w.:[\]-]+:\d+ *$/.test(server))) {
+      throw new UsageError(
+        `--bootstrap-server needs HOST:PORT, such as localhost:9092${servers && `, but is '${servers}'`}.`,
+      );
+    }
+    const { host, port } = addressOf(args);
+    await requirePort(host, port);
+    const home = resolve(args.text('dir') ?? '.efak');
+    const ctx = nodeProgramContext([]);
+    const clientFile = args.text('command-config');
+    if (clientFile !== undefined && !existsSync(clientFile))
+      throw new UsageError(`--command-config: there is no file ${clientFile}.`);
+    const lock = await claimHome(ctx, home);
+    try {
+      prepareHome(home, [
+        'efak.zk.cluster.alias=cluster1',
+        `cluster1.efak.bootstrap.servers=${servers}`,
+        ...(clientFile ? [`cluster1.efak.client.config=${resolvePath(ctx.cwd, clientFile)}`] : []),
+        `efak.webui.port=${port}`,
+        ...(args.has('host') ? [`efak.webui.host=${host}`] : []),
+        `efak.url=jdbc:sqlite:${databaseFile}`,
+        ...args.all('set').map(toProperty),
+      ]);
+      await warnIfUnreachable(ctx, servers);
+      const login = existsSync(join(home, databaseFile))
+        ? ''
+        : ' The first login is admin / 123456.';
+      print(`EFAK is served at http://${host}:${port}.${login}`);
+      const exitCode = await runScript([join(installed, 'bin', 'ke-server.sh')], { KE_HOME: home });
+      // Ctrl-C is the normal end.
+      return exitCode === 130 ? 0 : exitCode;
+    } finally {
+      await lock.release();
+    }
+  },
+};
+
+/** Returns where the server will listen. `--set` comes last in the settings, so it wins. Throws UsageError. */
+function addressOf(args: Arguments): { readonly host: string; readonly port: number } {
+  const setting = (key: string): string | undefined =>
+    args
+      .all('set')
+      .findLast((each) => each.startsWith(`${key}=`))
+      ?.slice(key.length + 1)
+      .trim();
+  const flagged = args.number('port', 1, 65_535) ?? 8048;
+  const port = Number(setting('efak.webui.port'));
+  return {
+    host: setting('efak.webui.host') || (args.text('host') ?? '127.0.0.1'),
+    // The server reports an invalid port itself.
+    port: Number.isInteger(port) && 0 < port && port <= 65_535 ? port : flagged,
+  };
+}
+
+/** Throws UsageError. */
+function toProperty(setting: string): string {
+  if (/^[\w.-]+=.*$/.test(setting)) return setting.replaceAll('\\', '\\\\');
+  throw new UsageError('--set must be like efak.alert.hosts=HOST.');
+}
+
+/** Locks the folder's configuration. Rejects with StartError if a user wrote it, or if another EFAK uses the folder. */
+async function claimHome(ctx: ProgramContext, home: string): Promise<FileLock> {
+  const config = join(home, configFile);
+  if (existsSync(config) && !readFileSync(config, 'utf8').startsWith(heading)) {
+    throw new StartError(
+      `${config} has settings of its own. Run ${join(installed, 'bin', 'ke-server.sh')} with KE_HOME=${home}, or choose another --dir.`,
+    );
+  }
+  const inHome = (path: string): string => resolvePath(resolvePath(ctx.cwd, home), path);
+  let lock: FileLock | undefined;
+  try {
+    lock = await lockFile(ctx, inHome(configFile));
+    // The server locks the database itself. It may run without this command, for example after a kill.
+    await (await lockFile(ctx, inHome(databaseFile))).release();
+    return lock;
+  } catch (cause) {
+    await lock?.release();
+    throw cause instanceof StoreError ? new StartError(cause.message, { cause }) : cause;
+  }
+}
+
+function prepareHome(home: string, settings: readonly string[]): void {
+  writeFileSync(join(home, configFile), [heading, ...settings, ''].join('\n'));
+  for (const path of ['web', 'libs/sqlite.wasm'])
+    cpSync(join(installed, path), join(home, path), { recursive: true });
+}
+
+/** Prints a warning if none of the servers accepts a connection. */
+export async function warnIfUnreachable(
+  { network }: ProgramContext,
+  servers: string,
+): Promise<void> {
+  const isListening = async (server: string): Promise<boolean> => {
+    const [, host = '', port] = /^ *\[?(.*?)\]?:(\d+) *$/.exec(server) ?? [];
+    if (65_535 < Number(port)) return false;
+    try {
+      (await network.connect({ host, port: Number(port) }, { timeoutMs: 2_000 })).dispose();
+      return true;
+    } catch (error) {
+      if (error instanceof NetworkError) return false;
+      throw error;
+    }
+  };
+  if ((await Promise.all(servers.split(',').map(isListening))).includes(true)) return;
+  process.stderr.write(
+    `Warning: no broker responds at ${servers}. EFAK keeps trying. \`brokerlab kafka\` starts one.\n`,
+  );
+}

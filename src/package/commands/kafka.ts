@@ -1,0 +1,89 @@
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { StartError } from '../../base/start-error.ts';
+import { unusedConfigWarnings } from '../../kafka/broker/config/unused-configs.ts';
+import type { RegistryOptions } from '../../kafka/embedded/embedded-registry.ts';
+import { startKafka } from '../../kafka/embedded/start-kafka.ts';
+import { type Arguments, type Command, print, UsageError, untilStopped } from './command.ts';
+import { readKafkaFlags } from './kafka-flags.ts';
+import { requirePort } from './require-port.ts';
+
+const brokersMax = 9;
+
+export const kafka: Command = {
+  summary: 'Runs Kafka for development.',
+  flags: {
+    port: ['N', 'of the first broker, the others follow; default: 9092'],
+    brokers: ['N', `1 to ${brokersMax}; default: 1, or as many as the directory has`],
+    dir: ['DIR', 'stores the records there; without it, they are deleted on exit'],
+    host: ['ADDRESS', 'the address to listen on; default: 127.0.0.1'],
+    advertise: ['HOST[:PORT]', 'the address that clients use, if it differs from --host'],
+    topic: ['NAME[:PARTITIONS]', 'creates a topic unless it exists; repeatable'],
+    set: ['NAME=VALUE', 'a setting of server.properties; repeatable'],
+    'schema-registry': ['', 'also runs a schema registry on --host'],
+    'schema-registry-port': ['N', 'its port; default: 8081'],
+  },
+  async run(args) {
+    const [dir, host = '127.0.0.1'] = [args.text('dir'), args.text('host')];
+    const chosen = readKafkaFlags(args);
+    if (host === '0.0.0.0' && chosen.advertised === undefined)
+      throw new UsageError(
+        '--host must be an address that clients can use, because brokers advertise it. Otherwise add --advertise.',
+      );
+    const brokers = brokersFor(dir, args.number('brokers', 1, brokersMax));
+    const port = args.number('port', 1, 65_536 - brokers) ?? 9092;
+    for (let each = port; each < port + brokers; each += 1) await requirePort(host, each);
+    const schemaRegistry = await registryFor(args, host);
+    for (const warning of unusedConfigWarnings(new Map(Object.entries(chosen.properties ?? {}))))
+      process.stderr.write(`${warning}\n`);
+    const folder =
+      dir === undefined ? mkdtempSync(join(tmpdir(), 'brokerlab-kafka-')) : resolve(dir);
+    try {
+      const running = await startKafka({
+        ...chosen,
+        brokers,
+        folder,
+        host,
+        port,
+        schemaRegistry,
+      }).catch((cause: Error) => {
+        throw new StartError(cause.message, { cause });
+      });
+      const stopped = untilStopped();
+      print(`Kafka runs at ${running.bootstrapServers}`);
+      if (schemaRegistry) print(`The schema registry runs at ${running.schemaRegistryUrl}`);
+      print(
+        dir === undefined
+          ? 'Ctrl-C stops it and deletes its records. --dir keeps them.'
+          : `Ctrl-C stops it. Its records stay in ${folder}.`,
+      );
+      await stopped;
+      await running.stop();
+      return 0;
+    } finally {
+      if (dir === undefined) rmSync(folder, { recursive: true, force: true });
+    }
+  },
+};
+
+async function registryFor(args: Arguments, host: string): Promise<RegistryOptions | false> {
+  const chosen = args.number('schema-registry-port', 1, 65_535);
+  if (chosen === undefined && !args.has('schema-registry')) return false;
+  const port = chosen ?? 8081;
+  await requirePort(host, port, '--schema-registry-port');
+  return { host, port };
+}
+
+/** A cluster keeps its size, because its brokers are also the voters of its quorum. */
+function brokersFor(dir: string | undefined, wanted: number | undefined): number {
+  if (dir === undefined || !existsSync(dir)) return wanted ?? 1;
+  const stored = readdirSync(dir).filter(
+    (name) => /^\d$/.test(name) && existsSync(join(dir, name, 'meta.properties')),
+  ).length;
+  if (stored === 0) return wanted ?? 1;
+  if ((wanted ?? stored) === stored) return stored;
+  throw new StartError(
+    `${dir} holds a cluster of ${stored}. Leave out --brokers, or choose another --dir.`,
+  );
+}

@@ -1,0 +1,58 @@
+import { readFileSync, statSync } from 'node:fs';
+import { StartError } from '../../base/start-error.ts';
+import { isAbsent, type Roster, readRoster } from '../../class/roster/read-roster.ts';
+import { RosterError } from '../../class/roster/roster-error.ts';
+import { checkRosterSize, sheetsOfFile } from '../../class/roster/sheets.ts';
+import { type Command, print, UsageError } from './command.ts';
+
+export const roster: Command = {
+  summary: 'Prints the people in a class list as JSON.',
+  operands: 'FILE',
+  flags: {
+    sheet: ['N', 'counted from 1; needed if several sheets have rows'],
+    'name-column': ['N', 'counted from 1; default: found by its header'],
+    'id-column': ['N', 'the student numbers; with --name-column'],
+    'first-row': ['N', 'the first person; with --name-column; default: 1'],
+  },
+  async run(args) {
+    const [path, ...others] = args.operands;
+    if (path === undefined || 0 < others.length) throw new UsageError('roster needs one FILE.');
+    const index = (flag: string) => (args.number(flag, 1, 1_000) ?? 0) - 1;
+    if (!args.has('name-column') && (args.has('id-column') || args.has('first-row'))) {
+      throw new UsageError('--id-column and --first-row need --name-column.');
+    }
+    const layout = {
+      names: [index('name-column')],
+      id: index('id-column'),
+      firstRow: Math.max(0, index('first-row')),
+    };
+    try {
+      checkRosterSize(statSync(path).size);
+      const read = readRoster(await sheetsOfFile(readFileSync(path)), {
+        sheet: args.has('sheet') ? index('sheet') : undefined,
+        layout: args.has('name-column') ? layout : undefined,
+      });
+      // A script would not notice a missing person.
+      if (0 < read.doubts.length) throw read.doubts[0]?.error;
+      for (const note of notesOn(read)) process.stderr.write(`${note}\n`);
+      print(JSON.stringify(read.people, null, 2));
+      return 0;
+    } catch (cause) {
+      if (!(cause instanceof RosterError)) throw cause;
+      const help = cause.problem.startsWith('which') ? ' See brokerlab roster --help.' : '';
+      throw new StartError(`${path}: ${cause.message}${help}`, { cause });
+    }
+  },
+};
+
+function notesOn({ people, statuses, skipped, duplicates }: Roster): readonly string[] {
+  return [
+    ...duplicates.map(
+      ({ row, person }) => `Left out. Row ${row} is a duplicate of ${person.name}.`,
+    ),
+    ...skipped.map((row) => `Not read as a person: ${row}`),
+    ...people
+      .filter((each) => isAbsent(statuses.get(each)))
+      .map((each) => `Listed, but ${each.name} has the status ${statuses.get(each)}.`),
+  ];
+}

@@ -1,0 +1,110 @@
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { AstroIntegration, AstroUserConfig } from 'astro';
+import sirv from 'sirv';
+import type { CourseConfig, CourseOptions } from '../../course/model/course-config.ts';
+import { AuthorError } from '../../site/lessons/author-error.ts';
+import { packageRoot } from '../server/package-root.ts';
+import { isolationHeaders } from '../server/site-headers.ts';
+import { requirePeer } from './author-packages.ts';
+import { requireBrandFiles } from './branding.ts';
+import { browserTargets } from './browser-targets.ts';
+import { courseModules } from './course-modules.ts';
+import { readCourseOptions } from './course-options.ts';
+import { type CourseProject, readProject } from './course-project.ts';
+import { findLessons } from './find-lessons.ts';
+import { finishSite } from './finish-site.ts';
+import { brokenLinks } from './lesson-links.ts';
+import { setUpMarkdown } from './lesson-markdown.ts';
+import { reportPlainly } from './report-plainly.ts';
+import { checksModule, routesOf } from './site-code.ts';
+import { tryLessons } from './try-start.ts';
+
+/** `brokerlab/astro`: makes a course with labs from the project's folder `lessons/`. */
+export default function brokerlab(options: CourseOptions): AstroIntegration {
+  const course = readCourseOptions(options);
+  return {
+    name: 'brokerlab',
+    hooks: {
+      // Astro appends it to the list, so it sees what Starlight sets up, in either order.
+      'astro:config:setup': ({ updateConfig }) =>
+        void updateConfig({ integrations: [courseIntegration(course)] }),
+    },
+  };
+}
+
+function courseIntegration(course: CourseConfig): AstroIntegration {
+  let project: CourseProject;
+  return {
+    name: 'brokerlab/course',
+    hooks: {
+      async 'astro:config:setup'(setup) {
+        const { config, command, updateConfig, injectRoute, isRestart } = setup;
+        project = readProject(config, course);
+        const prepare = async () => {
+          requirePeer('astro', project.root);
+          requireBrandFiles(course, project.root, project.publicDir);
+          await setUpMarkdown(setup, project);
+        };
+        // A running development server survives a mistake.
+        await (isRestart ? prepare() : reportPlainly(prepare));
+        for (const route of routesOf(project)) injectRoute(route);
+        updateConfig({
+          // With 'always', Astro's development server finds no file without an extension, for example `jps`.
+          trailingSlash: command === 'dev' ? 'ignore' : 'always',
+          build: { format: 'directory', inlineStylesheets: 'never' },
+          devToolbar: { enabled: false },
+          server: { headers: project.isIsolated ? isolationHeaders : {} },
+          // A build must not replace the packages of a running development server.
+          vite: { ...viteConfig(project), cacheDir: join(project.cache, `vite-${command}`) },
+        });
+      },
+      'astro:server:setup'({ server }) {
+        server.middlewares.use(serveFromPackage('public'));
+        server.middlewares.use('/_astro', serveFromPackage('dist/_astro'));
+      },
+      'astro:build:start': ({ logger }) =>
+        reportPlainly(() =>
+          tryLessons(findLessons(project.root, course), project, (line) => logger.info(line)),
+        ),
+      'astro:build:done': ({ dir, logger }) =>
+        reportPlainly(() => {
+          finishSite(fileURLToPath(dir), project);
+          const own = findLessons(project.root, course).filter(({ root }) => root === project.root);
+          const { errors, warnings } = brokenLinks(fileURLToPath(dir), project.base, own);
+          for (const message of warnings) logger.warn(message);
+          if (course.failsOnBrokenLinks && 0 < errors.length)
+            throw new AuthorError(errors.join('\n'));
+          for (const message of errors) logger.warn(message);
+        }),
+    },
+  };
+}
+
+function serveFromPackage(directory: string) {
+  // Confined programs load the workers from an origin of their own.
+  const headers = new Headers({ ...isolationHeaders, 'access-control-allow-origin': '*' });
+  return sirv(join(packageRoot, directory), {
+    dev: true,
+    setHeaders: (response) => response.setHeaders(headers),
+  });
+}
+
+function viteConfig(project: CourseProject): AstroUserConfig['vite'] {
+  return {
+    plugins: courseModules(project),
+    // Checks must share the classes of the site's own code.
+    resolve: { alias: { 'brokerlab/checks': checksModule(project) } },
+    // The development server prepares all packages at its start. Later, it would reload the page in the middle of a lab.
+    optimizeDeps: { exclude: ['brokerlab/checks'], entries: ['lessons/*/*/checks.ts'] },
+    build: {
+      target: [...browserTargets],
+      cssTarget: [...browserTargets],
+      // Nothing is inlined as data:, so that a strict Content-Security-Policy holds.
+      assetsInlineLimit: 0,
+      modulePreload: { polyfill: false },
+      // A lesson's packages are one chunk, which an author cannot split.
+      chunkSizeWarningLimit: 5000,
+    },
+  };
+}

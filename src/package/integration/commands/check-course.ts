@@ -1,0 +1,129 @@
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { AddressInfo } from 'node:net';
+import { join, resolve } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { StartError } from '../../../base/start-error.ts';
+import type { LabFile } from '../../../course/model/lesson.ts';
+import { type Command, print } from '../../commands/command.ts';
+import { runScript } from '../../commands/tools.ts';
+import { type IndexedLesson, readBuiltSite } from '../../server/built-site.ts';
+import { packageRoot } from '../../server/package-root.ts';
+import { createSiteServer } from '../../server/site-server.ts';
+import { findPackage, requirePeer } from '../author-packages.ts';
+import { findChromium } from '../find-chromium.ts';
+import { callLab, type LabPage } from '../lab-page.ts';
+import { proveStep } from '../prove-step.ts';
+import { findLabFile } from '../prove-ways.ts';
+import { noSuchLesson, refuseUnknownWords } from './lesson-words.ts';
+
+/** Not `dist`, which may hold a build for publishing. Git ignores `.astro` in an Astro project. */
+const buildFolder = '.astro/check';
+
+export const checkCourse: Command = {
+  summary:
+    'Builds the course in this directory. Proves in Chromium that each step fails first and that its solution passes. Also tries its right and wrong ways.',
+  operands: '[WORDS OF A LESSON’S ADDRESS]',
+  flags: { site: ['DIR', 'checks a course that is built already'] },
+  async run(args) {
+    if (!args.has('site')) requireLessons(args.operands);
+    const { chromium }: typeof import('playwright-core') = createRequire(import.meta.url)(
+      installed('playwright-core'),
+    );
+    const found = findChromium(chromium);
+    if ('reason' in found) throw new StartError(found.reason);
+    if (!args.has('site')) await build();
+    const site = readBuiltSite(resolve(args.text('site') ?? buildFolder));
+    const lessons = withoutCopies(
+      site.lessons.filter(({ url }) => args.operands.every((word) => url.includes(word))),
+    );
+    if (lessons.length === 0)
+      throw noSuchLesson(
+        args.operands,
+        site.lessons.map(({ id }) => id),
+      );
+    const server = createSiteServer({ site }).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const browser = await chromium.launch({ executablePath: found.path });
+    const results: boolean[] = [];
+    for (const lesson of lessons) {
+      const isFirstLanguage = lessons.find(({ id }) => id === lesson.id) === lesson;
+      const lab = isFirstLanguage ? findLabFile(lesson.id, [resolve(), packageRoot]) : undefined;
+      results.push(...(await checkLesson(browser, origin, { ...lesson, lab })));
+    }
+    await browser.close();
+    const failed = results.filter((isProven) => !isProven).length;
+    print(`${results.length - failed} steps passed, ${failed} failed`);
+    return failed === 0 ? 0 : 1;
+  },
+};
+
+/** Leaves out an untranslated page if another page of the same lesson is checked. */
+function withoutCopies(pages: readonly IndexedLesson[]): readonly IndexedLesson[] {
+  const isCopy = ({ isTranslated }: IndexedLesson) => isTranslated === false;
+  return pages.filter((page) => {
+    const ofLesson = pages.filter(({ id }) => id === page.id);
+    return ofLesson.every(isCopy) ? page === ofLesson[0] : !isCopy(page);
+  });
+}
+
+function requireLessons(words: readonly string[]): void {
+  if (!existsSync('lessons'))
+    throw new StartError('This directory has no lessons/. `brokerlab new DIR` creates a course.');
+  refuseUnknownWords(words, resolve());
+}
+
+async function build(): Promise<void> {
+  // Astro needs Node 22. A course from `brokerlab new` brings its own.
+  const node = findPackage(
+    `node/bin/${process.platform === 'win32' ? 'node.exe' : 'node'}`,
+    resolve(),
+  );
+  const args = [join(installed('astro'), 'bin', 'astro.mjs'), 'build', '--outDir', buildFolder];
+  if ((await runScript(args, { NODE_ENV: 'production' }, node)) !== 0)
+    throw new StartError('The build has failed or was interrupted.');
+}
+
+function installed(name: 'astro' | 'playwright-core'): string {
+  try {
+    return requirePeer(name, resolve());
+  } catch (error) {
+    throw new StartError((error as Error).message, { cause: error });
+  }
+}
+
+async function checkLesson(
+  browser: Browser,
+  origin: string,
+  lesson: IndexedLesson & { readonly lab: LabFile | undefined },
+): Promise<readonly boolean[]> {
+  print(lesson.url);
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  const results: boolean[] = [];
+  const report = (name: string, problem: string | undefined) => {
+    print(problem === undefined ? `  ok    ${name}` : `  FAIL  ${name}: ${problem}`);
+    results.push(problem === undefined);
+  };
+  await page.goto(`${origin}${lesson.url}?runtime=in-tab`);
+  await page.evaluate('lab.start()').catch(({ message }: Error) => report('start', message));
+  for (const note of await page.locator('.lab-note.is-failure span').allTextContents())
+    report('start', note);
+  for (const step of lesson.steps) {
+    for await (const { name, problem } of proveStep(page, step, { lab: lesson.lab })) {
+      report(name, problem);
+      if (problem !== undefined) await printSolutionOutput(page);
+    }
+  }
+  await page.close();
+  return results;
+}
+
+async function printSolutionOutput(page: LabPage): Promise<void> {
+  const output = await callLab<string>(page, 'screen', 'shown').catch(() => '');
+  const lines = output.trim().split('\n');
+  const firstError = lines.slice(0, -8).find((line) => /(Error|Exception)\b.*:/.test(line));
+  const shown = [...(firstError === undefined ? [] : [firstError, '…']), ...lines.slice(-8)];
+  if (output !== '') print(shown.join('\n').replace(/^/gm, '        '));
+}

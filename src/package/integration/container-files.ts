@@ -1,0 +1,63 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { build, transform } from 'esbuild';
+import { packageRoot } from '../server/package-root.ts';
+import { bundleEntries } from './bundle.ts';
+import { nodeShimsForEsbuild } from './node-shims.ts';
+
+/**
+ * Writes `container-files.bin`, as gzipped JSON, the tree that the page mounts in a WebContainer: the kernel's bundles, and the package
+ * `brokerlab` from the folder `streamsPackage`.
+ */
+export async function buildContainerFiles(outdir: string, streamsPackage: string): Promise<void> {
+  const kernel = join(outdir, 'kernel');
+  const entries = {
+    'container-kernel': 'src/package/bin/container-kernel.ts',
+    'container-program': 'src/package/bin/container-program.ts',
+    'container-node': 'src/package/bin/container-node.js',
+  };
+  await bundleEntries(kernel, entries, {
+    plugins: [nodeShimsForEsbuild],
+    minifyWhitespace: true,
+    mainFields: ['browser', 'module', 'main'],
+    outExtension: { '.js': '.cjs' },
+    banner: {},
+  });
+  const modules = readdirSync(kernel).filter((name) => name.endsWith('.cjs'));
+  await Promise.all(modules.map((name) => toCommonJs(join(kernel, name))));
+  await build({
+    absWorkingDir: packageRoot,
+    entryPoints: ['src/package/bin/container-preload.ts'],
+    outfile: join(kernel, 'container-preload.cjs'),
+    bundle: true,
+    platform: 'node',
+  });
+  const tree = {
+    kernel: treeOf(kernel),
+    node_modules: { directory: { brokerlab: treeOf(streamsPackage) } },
+  };
+  writeFileSync(join(outdir, 'container-files.bin'), gzipSync(JSON.stringify(tree)));
+}
+
+/** A Node for browsers may lose the exports that an ES module sets late. esbuild splits only ES modules. */
+async function toCommonJs(path: string): Promise<void> {
+  const { code } = await transform(readFileSync(path), {
+    minifyWhitespace: true,
+    charset: 'utf8',
+    lineLimit: 200,
+    format: 'cjs',
+    supported: { 'dynamic-import': false },
+    define: { 'import.meta.url': '__moduleUrl' },
+    banner: "'use strict'; const __moduleUrl = require('node:url').pathToFileURL(__filename).href;",
+  });
+  writeFileSync(path, code);
+}
+
+function treeOf(folder: string): object {
+  const files = readdirSync(folder).map((name) => [
+    name,
+    { file: { contents: readFileSync(join(folder, name), 'utf8') } },
+  ]);
+  return { directory: Object.fromEntries(files) };
+}

@@ -1,0 +1,59 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { CourseConfig } from '../../course/model/course-config.ts';
+import { unknownName } from '../../course/model/schema-mistake.ts';
+import { AuthorError } from '../../site/lessons/author-error.ts';
+import type { LessonSource } from '../../site/lessons/lesson-page.ts';
+import { packageRoot } from '../server/package-root.ts';
+import { inCourseOrder } from './course-order.ts';
+
+/** Returns a project's lessons and the included ones, in order. Its own lesson replaces one of the same id. */
+export function findLessons(
+  project: string,
+  { include, languages }: CourseConfig,
+): readonly LessonSource[] {
+  const roots = new Map([
+    ...include.flatMap(includedIds).map((id) => [id, packageRoot] as const),
+    ...lessonIdsIn(project).map((id) => [id, project] as const),
+  ]);
+  if (roots.size === 0)
+    throw new AuthorError('lessons/: expected a directory such as 01-part/01-lesson, found none');
+  const sources = [...roots].map(([id, root]) => {
+    const [part = ''] = id.split('/');
+    const partFile = [project, packageRoot]
+      .map((each) => join(each, 'lessons', part, 'part.json'))
+      .find(existsSync);
+    const texts = [...languages, 'en']
+      .map((lang) => [lang, join(root, 'lessons', id, `${lang}.mdx`)] as const)
+      .filter(([, path]) => existsSync(path));
+    if (texts.length === 0)
+      throw new AuthorError(`lessons/${id}/${languages[0]}.mdx: this file is missing`);
+    return { id, part, root, packageRoot, partFile, texts: Object.fromEntries(texts) };
+  });
+  return inCourseOrder(sources);
+}
+
+function includedIds(name: string): readonly string[] {
+  const ours = lessonIdsIn(packageRoot);
+  const ids = ours.filter((id) => `${id}/`.startsWith(name.replace(/\/?$/, '/')));
+  if (0 < ids.length) return ids;
+  const known = name.includes('/') ? ours : [...new Set(ours.map((id) => id.replace(/\/.*/, '')))];
+  throw new AuthorError(`brokerlab({ include }): ${unknownName('part or lesson', name, known)}`);
+}
+
+/** Returns the ids of the lessons in a project's own folder. Throws AuthorError. */
+export function lessonIdsIn(root: string): readonly string[] {
+  const folder = join(root, 'lessons');
+  const files = existsSync(folder)
+    ? readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    : [];
+  const ids = files.flatMap(
+    (path) => /^(.*)\/(lab\.ya?ml|[\w-]+\.mdx)$/.exec(path.replaceAll('\\', '/'))?.[1] ?? [],
+  );
+  const lessons = [...new Set(ids)].filter((id) => !/(^|\/)[_.]/.test(id));
+  const misplaced = lessons.find((id) => !/^\d[\w-]*\/\d[\w-]*$/.test(id));
+  if (misplaced === undefined) return lessons;
+  throw new AuthorError(
+    `lessons/${misplaced}: expected a directory such as lessons/01-part/01-lesson. Begin its name with _ to leave it out.`,
+  );
+}

@@ -1,0 +1,49 @@
+// Replaces Node's own modules in the worker that runs learners' programs. Works with Vite and
+// esbuild.
+import { join } from 'node:path';
+import type { Plugin } from 'esbuild';
+import { packageRoot } from '../server/package-root.ts';
+import { findPackage } from './author-packages.ts';
+
+const withSlashes = (path: string) => path.replaceAll('\\', '/');
+const shim = (file: string) => join(packageRoot, 'src/lab/runtime/nodejs', file);
+const npm = (file: string) => findPackage(file, packageRoot) ?? file;
+
+const aliases = new Map([
+  ['assert', shim('commonjs-assert.cjs')],
+  ['buffer', npm('buffer/index.js')],
+  ['buffer/', npm('buffer/index.js')],
+  ['crypto', shim('crypto.ts')],
+  ['events', npm('events/events.js')],
+  ['events/', npm('events/events.js')],
+  ['net', shim('net.ts')],
+  ['process/', shim('commonjs-process.cjs')],
+  ['string_decoder/', npm('string_decoder/lib/string_decoder.js')],
+  ['tls', shim('tls.ts')],
+  ['util', shim('util.ts')],
+  ['zlib', shim('zlib.ts')],
+]);
+/**
+ * Replaces the modules only for files of this worker. The site's build runs on Node and needs the
+ * real ones.
+ */
+const wantsShims =
+  /\/(node_modules\/(avsc|kafkajs|readable-stream|string_decoder|safe-buffer)|src\/lab\/runtime\/nodejs)\//;
+
+function resolve(id: string, importer = ''): string | undefined {
+  const alias = aliases.get(id.replace(/^node:/, ''));
+  return alias && wantsShims.test(withSlashes(importer)) ? withSlashes(alias) : undefined;
+}
+
+/** A plugin for `vite.plugins` and `worker.plugins`. */
+export const nodeShimsForVite = { name: 'node-shims', enforce: 'pre', resolveId: resolve } as const;
+
+export const nodeShimsForEsbuild: Plugin = {
+  name: 'node-shims',
+  setup(build) {
+    build.onResolve({ filter: /^[\w:]+\/?$/ }, ({ path, importer }) => {
+      const target = resolve(path, importer);
+      return target === undefined ? undefined : { path: target };
+    });
+  },
+};

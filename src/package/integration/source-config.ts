@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { UserConfig } from 'vite';
+import { packageRoot } from '../server/package-root.ts';
+import { listWorkers } from './built-workers.ts';
+import { nodeInDev } from './node-in-dev.ts';
+import { nodeShimsForVite } from './node-shims.ts';
+import { virtualModule } from './virtual-module.ts';
+import { workerEntriesStayAlone } from './worker-entries.ts';
+
+/** Gives the editor the types that `npm run build:sandboxes` has collected. */
+const labTypes = virtualModule('virtual:lab-types', () => {
+  const types = readFileSync(join(packageRoot, 'build', 'lab-types.json'), 'utf8');
+  return `export const labTypes = JSON.parse(${JSON.stringify(types)});`;
+});
+
+/**
+ * Each command of a lab starts a worker, and each file that it loads costs several milliseconds. So
+ * the code that most commands share is in a few files. Each takes the imports that no earlier one has.
+ */
+const workerChunks = [
+  { name: 'process', test: /src.(base.[\w-]+|lab.runtime.process.process-worker)\.ts$/ },
+  { name: 'codecs', test: /src.kafka.protocol.records.portable-codecs\.ts$/ },
+  { name: 'kafka-client', test: /src.kafka.client.admin.admin\.ts$/ },
+  { name: 'kafka-tool', test: /src.kafka.tools.*\W(admin|jopt)-tool\.ts$/ },
+  { name: 'shell', test: /src.lab.runtime.shell-program\.ts$/ },
+];
+
+/** Returns what Vite needs to build the site from `src/`. Other courses get the result, and need none of it. */
+export function sourceConfig(): UserConfig {
+  const { ofWorkers, ofSite } = listWorkers();
+  return {
+    plugins: [nodeShimsForVite, nodeInDev, labTypes, ofSite],
+    worker: {
+      format: 'es',
+      plugins: () => [nodeShimsForVite, labTypes, workerEntriesStayAlone, ofWorkers],
+      rolldownOptions: { output: { codeSplitting: { groups: workerChunks } } },
+    },
+    // A worker finds its files below any base path.
+    experimental: {
+      renderBuiltUrl: (file, { ssr }) =>
+        !ssr && /\.(bin|wasm)$/.test(file) ? { relative: true } : undefined,
+    },
+    optimizeDeps: {
+      entries: [
+        'src/site/islands/{lesson,page}.ts',
+        'src/site/{playground/connect-playground.ts,drills/connect-drill.tsx,transfer/transfer-view.tsx}',
+        'src/lab/runtime/*-worker.ts',
+        'src/site/lab/editor/*-worker.ts',
+        // Astro adds every `.tsx` file, but EFAK's page has a build of its own.
+        '!**/src/efak/**',
+      ],
+    },
+  };
+}

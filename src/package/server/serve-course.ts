@@ -1,0 +1,93 @@
+import { once } from 'node:events';
+import type { Server } from 'node:http';
+import { type AddressInfo, isIPv6 } from 'node:net';
+import { hostname } from 'node:os';
+import { StartError } from '../../base/start-error.ts';
+import type { RunningClassroom } from '../../class/server/classroom.ts';
+import { readBuiltSite } from './built-site.ts';
+import type { Certificate } from './certificate.ts';
+import { lanAddress } from './lan-address.ts';
+import type { Environment, ServerSettings } from './server-settings.ts';
+import { createSiteServer } from './site-server.ts';
+
+export interface ServedCourse {
+  /** Closes the class, if there is one, and stops listening. */
+  close(): Promise<void>;
+}
+
+type Print = (text: string) => void;
+
+const portsTried = 20;
+
+/** Serves the built course, and a class if the settings ask for one. Rejects with StartError. */
+export async function serveCourse(
+  settings: ServerSettings,
+  env: Environment,
+  print: Print,
+): Promise<ServedCourse> {
+  const { host, folder, isClassroom } = settings;
+  const site = readBuiltSite(settings.siteFolder);
+  const certificate = await certificateOf(settings, env);
+  let classroom: RunningClassroom | undefined;
+  const classServers = isClassroom ? () => classroom?.servers ?? [] : undefined;
+  const server = createSiteServer({ site, certificate, classServers });
+  const port = await listen(server, settings, print);
+  const originOf = (name: string) =>
+    `${certificate ? 'https' : 'http'}://${isIPv6(name) ? `[${name}]` : name}:${port}${site.base}`;
+  if (isClassroom) {
+    const { hostClass } = await import('./host-class.ts');
+    const origin =
+      env['CLASSROOM_URL']?.replace(/\/+$/, '') ??
+      originOf(host === '0.0.0.0' ? lanAddress() : host);
+    classroom = await hostClass(server, { site, folder, origin, certificate, env, print });
+  } else {
+    print(`Brokerlab is served at ${originOf(host === '127.0.0.1' ? 'localhost' : host)}`);
+  }
+  return {
+    async close() {
+      await classroom?.close();
+      server.close();
+    },
+  };
+}
+
+/** Listens on the first free port and returns it. */
+async function listen(server: Server, settings: ServerSettings, print: Print): Promise<number> {
+  const { host, port: first } = settings;
+  const last = Math.min(first + portsTried, 65_535);
+  for (let port = first; port <= last; port += 1) {
+    if (first < port) print(`Port ${port - 1} is taken; trying ${port}.`);
+    try {
+      await once(server.listen(port, host), 'listening');
+      return (server.address() as AddressInfo).port;
+    } catch (cause) {
+      const { code, message } = cause as NodeJS.ErrnoException;
+      if (code === 'EADDRINUSE' && settings.isPortFixed)
+        throw new StartError(`Port ${port} is taken. Choose another one with --port.`, { cause });
+      if (code === 'EADDRINUSE') continue;
+      throw new StartError(`Cannot listen on ${host}:${port}: ${message}`, { cause });
+    }
+  }
+  throw new StartError(`Ports ${first} to ${last} are all taken. Set PORT.`);
+}
+
+/** Returns the names and addresses under which browsers open this server. */
+function namesOf(host: string, { CLASSROOM_URL: url = '' }: Environment): readonly string[] {
+  // A certificate holds an IPv6 address without brackets and without a zone.
+  const given = [host, URL.canParse(url) ? new URL(url).hostname : '']
+    .map((name) => name.replace(/[[\]]|%.*/g, ''))
+    .filter((name) => !['', '0.0.0.0', '::'].includes(name));
+  return [...new Set(['localhost', hostname(), lanAddress(), ...given])];
+}
+
+async function certificateOf(
+  { tls, folder, host }: ServerSettings,
+  env: Environment,
+): Promise<Certificate | undefined> {
+  if (tls === undefined) return undefined;
+  const { ownCertificate, readCertificate } = await import('./certificate.ts');
+  if (tls === 'own') return await ownCertificate(folder, namesOf(host, env));
+  return await readCertificate(tls.certPath, tls.keyPath).catch((cause: Error) => {
+    throw new StartError(`No TLS: ${cause.message}`, { cause });
+  });
+}

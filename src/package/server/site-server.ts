@@ -1,0 +1,79 @@
+// The static server for `npm start`, the tests and the benchmark.
+import { existsSync } from 'node:fs';
+import {
+  createServer,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
+import { createServer as createTlsServer } from 'node:https';
+import { join } from 'node:path';
+import compression from '@polka/compression';
+import sirv from 'sirv';
+import { matchLanguage } from '../../ui/translate.ts';
+import { type BuiltSite, readBuiltSite } from './built-site.ts';
+import type { Certificate } from './certificate.ts';
+import { classPolicyOf, setCommonHeaders } from './site-headers.ts';
+
+export interface SiteServerOptions {
+  readonly site?: BuiltSite;
+  readonly certificate?: Certificate | undefined;
+  readonly classServers?: (() => readonly string[]) | undefined;
+}
+
+/**
+ * Creates an HTTP server for a built site that does not listen yet. It serves the files to every client.
+ * `/` is the start page and `/class` leads to the page on which learners join, in the browser's language. With a key and a
+ * certificate, it speaks https. With `classServers`, which returns the addresses of the servers that
+ * share a class, all pages get the strict policy of a class.
+ */
+export function createSiteServer({
+  site = readBuiltSite(),
+  certificate,
+  classServers,
+}: SiteServerOptions = {}): Server {
+  const setHeaders = (response: ServerResponse, path: string) => {
+    setCommonHeaders(response, path);
+    if (classServers === undefined) return;
+    response.setHeader('content-security-policy', classPolicyOf(path, classServers()));
+  };
+  const files = sirv(site.folder, { etag: true, gzip: true, setHeaders });
+  // The package leaves out the build's compressed copies, which would add 6 MB to it.
+  const compress = existsSync(join(site.folder, 'index.html.gz')) ? undefined : compression();
+  const languages = site.lessons.map(({ lang }) => lang);
+  // A proxy may have removed the base already.
+  const removeBase = (request: IncomingMessage) => {
+    if (`${request.url}/`.startsWith(`${site.base}/`))
+      request.url = request.url?.slice(site.base.length) || '/';
+  };
+  const serve: RequestListener = (request, response) => {
+    removeBase(request);
+    if (request.method !== 'GET' && request.method !== 'HEAD') {
+      response.writeHead(405, { allow: 'GET, HEAD' }).end('This server only serves files.\n');
+      return;
+    }
+    const lang =
+      matchLanguage(`${request.headers['accept-language']},en`, languages) ?? languages[0];
+    // Not a redirect: a service worker could not show that offline, and the page knows a remembered choice.
+    if (request.url === '/' && lang !== undefined && !site.hasOwnHome) {
+      request.url = `/${lang}/`;
+      response.setHeader('vary', 'accept-language, accept-encoding');
+    }
+    if (request.url === '/class') {
+      response.writeHead(302, { location: `${site.base}/${lang}/class/` }).end();
+      return;
+    }
+    if (request.headers.range === undefined) compress?.(request, response);
+    // sirv sets no headers on a 304. A page cached before the class began would keep its weaker policy.
+    if (request.headers['if-none-match'] !== undefined)
+      setHeaders(response, request.url?.split('?')[0] ?? '/');
+    files(request, response, () => {
+      response.removeHeader('cache-control');
+      response.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end('Not found.\n');
+    });
+  };
+  const server =
+    certificate === undefined ? createServer(serve) : createTlsServer(certificate, serve);
+  return classServers === undefined ? server : server.on('upgrade', removeBase);
+}

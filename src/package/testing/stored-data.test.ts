@@ -1,0 +1,240 @@
+// The code of each release wrote these samples. Never write them again with newer code.
+
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { parseTar } from 'nanotar';
+import { expect, onTestFinished, test } from 'vitest';
+import { type FileSystem, readFile } from '../../base/file-system.ts';
+import { openTables } from '../../efak/store/schema.ts';
+import { SqliteDatabase } from '../../efak/store/sqlite-database.ts';
+import { installedFiles, TestEfak } from '../../efak/testing/efak.ts';
+import { MigratingCluster } from '../../kafka/broker/testing/migration/migrating-cluster.ts';
+import { startTestCluster, TestCluster } from '../../kafka/testing/cluster.ts';
+import { kafkaConsoleProducer } from '../../kafka/tools/kafka-console-producer.ts';
+import { ToolMachine } from '../../kafka/tools/testing/tool-run.ts';
+import { zookeeperShell } from '../../kafka/tools/zookeeper-shell.ts';
+import { runCommand } from '../../kafka/zookeeper/testing/recorded-cluster.ts';
+import { VirtualEnsemble, zooKeeperMode } from '../../kafka/zookeeper/testing/virtual-ensemble.ts';
+import { sqliteStateFolder } from '../../streams/nodejs/sqlite-state.ts';
+import { Materialized } from '../../streams/public-api.ts';
+import { StreamsCluster } from '../../streams/testing/streams-cluster.ts';
+
+const properties = { 'log.dirs': '/data', 'offsets.topic.num.partitions': '2' };
+
+test.for(['a clean shutdown', 'a crash'])(
+  'a log directory of f26e2fe opens whole after %s',
+  async (end) => {
+    const cluster = await laterCluster();
+    await unpack('logdir-f26e2fe', '', cluster.files);
+    if (end === 'a crash') await cluster.files.remove('/data/.kafka_cleanshutdown');
+    await cluster.start();
+    await expectOrders(cluster);
+  },
+);
+
+test.for(['a clean shutdown', 'a crash'])(
+  'a log directory of f787ccfa opens whole after %s',
+  async (end) => {
+    const cluster = await laterCluster({
+      'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+      'super.users': 'User:ANONYMOUS',
+    });
+    await unpack('logdir-f787ccfa', '.', cluster.files, '/data');
+    if (end === 'a crash') await cluster.files.remove('/data/.kafka_cleanshutdown');
+    await cluster.start();
+    const run = async (line: string) => (await runCommand(cluster, line)).replace(/ +/g, ' ');
+    const consume = async (args: string) =>
+      (await run(`kafka-console-consumer.sh --from-beginning --timeout-ms 3000 --topic ${args}`))
+        .trimEnd()
+        .split('\n');
+
+    expect(new Set(await consume('plain'))).toEqual(
+      new Set(Array.from({ length: 1_400 }, (_, index) => `record ${index}`)),
+    );
+    expect(await consume('txn')).toHaveLength(60);
+    expect(await consume('txn --isolation-level read_committed')).toHaveLength(30);
+    const lines = await consume('compacted --property print.key=true');
+    const newest = Object.fromEntries(lines.map((line) => line.split('\t')));
+    for (let key = 0; key < 10; key++) expect(newest[`k${key}`]).toBe('round 20');
+    expect(newest['gone'] ?? 'null').toBe('null');
+    for (const [line, ...parts] of [
+      ['kafka-topics.sh --describe --topic plain', 'max.message.bytes=77777', 'segment.bytes=8000'],
+      [
+        'kafka-consumer-groups.sh --describe --all-groups',
+        'readers plain 0 123 ',
+        'readers plain 1 123 ',
+        'in-txn plain 0 500 ',
+      ],
+      ['kafka-configs.sh --describe --entity-type users', "'alice' are SCRAM-SHA-256"],
+      ['kafka-configs.sh --describe --entity-type clients', 'producer_byte_rate=99999'],
+      [
+        'kafka-configs.sh --describe --entity-type brokers --entity-default',
+        'log.retention.ms=999999999',
+      ],
+      ['kafka-acls.sh --list --topic plain', 'User:alice, host=*, operation=READ'],
+      ['kafka-transactions.sh list', 'sample-tx', 'CompleteAbort'],
+    ] as const) {
+      const output = await run(line);
+      for (const part of parts) expect(output).toContain(part);
+    }
+  },
+);
+
+test('a group and a transactional id of f787ccfa stay in their partitions, which are not Kafka’s', async () => {
+  const cluster = await laterCluster();
+  await unpack('coordinators-f787ccfa', '.', cluster.files, '/data');
+  await cluster.start();
+  const run = (line: string) => runCommand(cluster, line);
+  expect(await run('kafka-consumer-groups.sh --describe --group testgroup')).toMatch(
+    /orders +0 +2 /,
+  );
+  expect(await run('kafka-transactions.sh describe --transactional-id my-transaction')).toContain(
+    'CompleteCommit',
+  );
+});
+
+test('an EFAK database of f787ccfa keeps its users, rules, audit and history', async () => {
+  const cluster = await startTestCluster();
+  const files = await installedFiles(cluster);
+  await unpack('efak-f787ccfa', '', files, '/ke');
+  const wasm = await readFile(files, '/ke/libs/sqlite.wasm');
+  const database = await SqliteDatabase.open(files, '/ke/db/ke.db', wasm);
+  const points = (await database.run('select * from ke_points', [])).rows;
+  const db = await openTables(database);
+  expect(points.length).toBeGreaterThanOrEqual(14);
+  expect(await db.selectFrom('ke_points').selectAll().execute()).toMatchObject(points);
+  expect(await db.selectFrom('ke_audit').selectAll().execute()).toHaveLength(7);
+
+  const efak = await TestEfak.start(cluster, { files });
+  expect((await efak.logIn('dora', 'first-pass')).status).toBe(200);
+  expect((await efak.logIn('admin', 'long-enough')).status).toBe(200);
+  expect(await efak.json('GET', '/api/alerts')).toMatchObject({
+    rules: [
+      { kind: 'group-lag', target: 'readers', threshold: 1000, isFiring: true },
+      {
+        isSilent: true,
+        isSigned: true,
+        forSeconds: 30,
+        template: expect.stringContaining('告警 {text}'),
+      },
+    ],
+    events: [{ message: '[PROBLEM] group-lag [ c, readers ]: current(1154), limit(1000)' }],
+  });
+  await efak.stop();
+});
+
+test('an ensemble of 999e0cc and its broker keep znodes, topics and offsets', async () => {
+  const cluster = await laterCluster(zooKeeperMode);
+  const ensemble = new VirtualEnsemble(cluster);
+  for (const { host, files } of ensemble.machines) await unpack('zookeeper-999e0cc', host, files);
+  await unpack('zookeeper-999e0cc', 'worker1', cluster.files);
+  await ensemble.start();
+  await cluster.start();
+  const shell = async (line: string) =>
+    (await new ToolMachine(cluster).run(zookeeperShell, line.split(' '))).stdout;
+  expect(await shell('zk1:2181 get /app')).toContain('\n配置\n');
+  expect(await shell('zk2:2181 getAcl /app')).toContain(': cr\n');
+  expect(await shell('zk3:2181 create -s /app/job- b')).toContain('job-0000000001');
+  await expectOrders(cluster);
+});
+
+test('a cluster in ZooKeeper mode of f787ccfa migrates to KRaft', async () => {
+  const lab = new MigratingCluster({
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'super.users': 'User:ANONYMOUS',
+  });
+  await lab.pause(3_600_000);
+  for (const { host, files } of [...lab.ensemble.machines, ...lab.cluster.nodes])
+    await unpack('zookeeper-f787ccfa', host, files);
+  await lab.startZooKeeper();
+  await lab.roll([1, 2], lab.settings.zkBroker);
+  await lab.begin();
+  await lab.finalize();
+
+  expect(await lab.gauge(3, 'ZkMigrationState')).toBe(3);
+  expect(lab.cluster.broker.quorum.metadata.image.nextProducerId).toBe(1000);
+  await expectOrders(lab.cluster);
+  expect(await lab.tool('kafka-acls.sh --list')).toContain('User:alice, host=*, operation=READ');
+  expect(await lab.tool('kafka-configs.sh --describe --user alice')).toMatch(
+    /producer_byte_rate=99999.*SCRAM-SHA-256/s,
+  );
+  expect(await lab.tool('kafka-configs.sh --describe --broker-defaults')).toContain(
+    'log.retention.ms=999999999',
+  );
+});
+
+test('a Streams application of 999e0cc counts on from its state', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'stored-state-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const { path, type, data } of entriesOf('streams-999e0cc', 'state')) {
+    if (type === 'directory') mkdirSync(folder + path, { recursive: true });
+    else writeFileSync(folder + path, data ?? '');
+  }
+  // The changelog could hide a database that has become unreadable.
+  const database = sqliteStateFolder(join(folder, 'app')).open('1_0');
+  expect([database.size('counts'), database.position('counts')]).toEqual([2, 2]);
+  database.close();
+
+  const kafka = await StreamsCluster.start({}, properties);
+  await kafka.cluster.stop();
+  await kafka.cluster.files.remove('/data');
+  await unpack('streams-999e0cc', 'worker1', kafka.cluster.files);
+  await kafka.cluster.start();
+  kafka.stateFolder = sqliteStateFolder;
+  const streams = await kafka.running(
+    (builder) =>
+      builder
+        .stream('in')
+        .groupBy((_key, word) => word)
+        .count(Materialized.as('counts'))
+        .toStream()
+        .mapValues((count) => String(count))
+        .to('out'),
+    { 'state.dir': folder },
+  );
+  await kafka.send([
+    [null, 'a'],
+    [null, '流'],
+  ]);
+  await kafka.pass(3000);
+  await kafka.run(streams.close());
+  expect(await kafka.read()).toEqual(['流=1', 'a=2', 'a=3', '流=2']);
+});
+
+/** With the seed and the time of the sample, new processes and sessions would get the ids of the old ones. */
+async function laterCluster(more = {}) {
+  const cluster = new TestCluster({ seed: 2, properties: { ...more, ...properties } });
+  await cluster.scheduler.advance(3_600_000);
+  return cluster;
+}
+
+/** Both brokers have 300 records in three segments, a deleted topic and a group. */
+async function expectOrders(cluster: TestCluster) {
+  const run = (line: string) => runCommand(cluster, line);
+  expect(await run('kafka-topics.sh --list --exclude-internal')).toBe('orders\n');
+  expect(await run('kafka-topics.sh --describe --topic orders')).toContain('segment.bytes=2048');
+  expect(await run('kafka-consumer-groups.sh --describe --group readers')).toMatch(
+    /orders +0 +123 +300 /,
+  );
+  const args = ['--bootstrap-server', cluster.bootstrap, '--topic', 'orders'];
+  await new ToolMachine(cluster).run(kafkaConsoleProducer, args, { stdin: '订单 300\n' });
+  expect(
+    await run('kafka-console-consumer.sh --topic orders --from-beginning --max-messages 301'),
+  ).toBe(Array.from({ length: 301 }, (_, index) => `订单 ${index}\n`).join(''));
+}
+
+function entriesOf(sample: string, folder: string) {
+  const archive = readFileSync(new URL(`testdata/${sample}.tar.gz`, import.meta.url));
+  return parseTar(new Uint8Array(gunzipSync(archive)))
+    .filter(({ name }) => name.startsWith(folder))
+    .map((entry) => ({ ...entry, path: entry.name.slice(folder.length).replace(/^\/?/, '/') }));
+}
+
+async function unpack(sample: string, folder: string, files: FileSystem, into = '') {
+  for (const { path, type, data } of entriesOf(sample, folder)) {
+    if (type === 'directory') await files.makeDirectory(into + path);
+    else files.create(into + path).write(0, data ? [data] : []);
+  }
+}

@@ -1,0 +1,50 @@
+import type { VNode } from 'preact';
+import type { Grade } from '../../class/grades/grade.ts';
+import { earnsPoints } from '../../class/grades/grade-words.ts';
+import { roundPoints } from '../../class/grades/round-points.ts';
+import type { Assignment } from '../../class/work/work-schemas.ts';
+import { fill } from '../../ui/translate.ts';
+import './grade-account.css';
+import { texts } from './learner/texts.ts';
+
+interface AccountProps {
+  readonly assignment: Assignment;
+  readonly grade: Grade | undefined;
+  /** Returns the title of the step `<lesson>#<step>`. */
+  titleOf(place: string): string;
+}
+
+/** How a grade came about, line by line. The learner and the instructor see the same lines. */
+export function GradeAccount({ assignment, grade, titleOf }: AccountProps): VNode {
+  const { sources = [], penalty = 0, earned = 0, points = 0, isOverridden } = grade ?? {};
+  const share = roundPoints(assignment.points / assignment.steps.length);
+  const line = (label: string, value: string | number, note = '', key = label) => (
+    <tr key={key}>
+      <th scope="row">
+        {label} <small>{note}</small>
+      </th>
+      <td>{value}</td>
+    </tr>
+  );
+  return (
+    <table class="class-account">
+      <tbody>
+        {assignment.steps.map((place, at) => {
+          const source = sources[at] ?? null;
+          const value = earnsPoints(source, assignment) ? share : 0;
+          return line(titleOf(place), value, texts[source ?? 'notPassed'], place);
+        })}
+        {0 < penalty &&
+          line(
+            texts.latePenalty,
+            `−${penalty}`,
+            fill(texts.latePercent, { percent: assignment.latePercent }),
+          )}
+      </tbody>
+      <tfoot>
+        {line(texts.fromSteps, earned)}
+        {isOverridden && line(texts.instructorsMark, points)}
+      </tfoot>
+    </table>
+  );
+}

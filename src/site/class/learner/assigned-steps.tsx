@@ -1,0 +1,93 @@
+import { effect } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { Grade, StepSource } from '../../../class/grades/grade.ts';
+import { earnsPoints } from '../../../class/grades/grade-words.ts';
+import type { Assignment } from '../../../class/work/work-schemas.ts';
+import { fill } from '../../../ui/translate.ts';
+import { lang } from '../../i18n/page-language.ts';
+import { siteUrl } from '../../site-url.ts';
+import { lessonsOf } from '../work/collect-work.ts';
+import { isDrill, pathOfStep } from '../work/drill-work.ts';
+import { lessonTitle, stepNumber, stepTitle } from './course-titles.ts';
+import { membership } from './membership.ts';
+import { texts } from './texts.ts';
+
+interface StepsProps {
+  readonly assignment: Assignment;
+  readonly grade: Grade | undefined;
+}
+
+function isDone(source: StepSource | null): boolean {
+  return source !== null && source !== 'refuted' && source !== 'afterClosing';
+}
+
+function addressOf(place: string): string {
+  return siteUrl(`${lang}/${pathOfStep(place, membership.owner)}`);
+}
+
+/** The steps of an assignment, by lesson. Drills are only counted, because a drill's step is its fault. */
+export function AssignedSteps({ assignment, grade }: StepsProps): VNode {
+  const { steps } = assignment;
+  const sourceOf = (place: string) => grade?.sources[steps.indexOf(place)] ?? null;
+  const row = (place: string) => {
+    const source = sourceOf(place);
+    const isLost = source !== null && !earnsPoints(source, assignment);
+    return (
+      <li key={place} data-passed={source === null || isLost ? undefined : ''}>
+        <span class="log-cell">{stepNumber(place)}</span>
+        <span>
+          <a href={addressOf(place)}>{stepTitle(place)}</a>{' '}
+          <small data-trouble={isLost}>{source && (isLost ? texts[source] : texts.reported)}</small>
+        </span>
+      </li>
+    );
+  };
+  return (
+    <>
+      {lessonsOf(steps).map((lesson) => {
+        const own = steps.filter((place) => place.startsWith(`${lesson}#`));
+        const open = own.filter((place) => !isDone(sourceOf(place)));
+        const title = lessonTitle(lesson);
+        const count = fill(texts.stepsPassed, { count: own.length - open.length, all: own.length });
+        return isDrill(lesson) ? (
+          <p key={lesson} class="class-steps">
+            <a href={addressOf(open[0] ?? lesson)}>{title}</a> <small>{count}</small>
+          </p>
+        ) : (
+          <details key={lesson} class="class-steps" open={0 < open.length}>
+            <summary>
+              {title} <small>{count}</small>
+            </summary>
+            <ul>{own.map(row)}</ul>
+          </details>
+        );
+      })}
+    </>
+  );
+}
+
+/**
+ * Marks the assigned steps of this page's lesson, at their headings and in the top bar. Hides the solution of a step
+ * while Show me would cost points there.
+ */
+export function markAssignedSteps(lesson: string): void {
+  const sectionsOf = (places: readonly string[]) =>
+    new Set(
+      places
+        .filter((place) => place.startsWith(`${lesson}#`))
+        // A step also has an anchor for each of its former ids.
+        .map((place) => document.getElementById(place.slice(lesson.length + 1))?.closest('.step')),
+    );
+  effect(() => {
+    const assigned = sectionsOf(membership.assignments.value.flatMap(({ steps }) => steps));
+    const atStake = sectionsOf(Object.keys(membership.stakes.value));
+    for (const step of document.querySelectorAll('section.step')) {
+      step.toggleAttribute('data-at-stake', atStake.has(step));
+      const marks = `[id="${step.id}"] .step-number, [data-step-link="${step.id}"]`;
+      for (const mark of document.querySelectorAll(marks)) {
+        if (assigned.has(step)) mark.setAttribute('data-assigned', texts.assigned);
+        else mark.removeAttribute('data-assigned');
+      }
+    }
+  });
+}

@@ -1,0 +1,179 @@
+import type { VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { gradeIn } from '../../../class/grades/assignment-rows.ts';
+import type { Grade } from '../../../class/grades/grade.ts';
+import { deadlinesOf, failuresOf } from '../../../class/grades/grade-words.ts';
+import type { Assignment } from '../../../class/work/work-schemas.ts';
+import { fill } from '../../../ui/translate.ts';
+import { listOf } from '../../work/file-list.ts';
+import { flush, flushTab } from '../../work/flush.ts';
+import { GradeAccount } from '../grade-account.tsx';
+import { Button, timeText } from '../shared-views.tsx';
+import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
+import { AssignedSteps } from './assigned-steps.tsx';
+import { openStepsOf, questionBeforeHandIn } from './before-hand-in.ts';
+import { confirmFiles } from './confirm-files.ts';
+import { loadTitles, stepTitle } from './course-titles.ts';
+import { fileSync, namesOf } from './file-sync.ts';
+import { membership } from './membership.ts';
+import { texts } from './texts.ts';
+
+/** Resolves with the outcome in words. */
+async function handIn({ id, steps }: Assignment): Promise<string> {
+  const lessons = lessonsOf(steps);
+  const unsaved = unsavedIn(lessons);
+  if (0 < unsaved.length) return fill(texts.saveBeforeHandIn, { names: unsaved.join(', ') });
+  if (!(await flush(lessons)) && !confirm(`${texts.tabIsSilent} ${texts.handInAnyway}`)) return '';
+  // On a new computer, the files may still be on their way.
+  await fileSync.run();
+  await flushTab();
+  const { files, leftOut } = await collectFiles(lessons);
+  if (
+    0 < leftOut.length &&
+    !confirm(`${fill(texts.handInLeftOut, { names: namesOf(leftOut) })} ${texts.handInAnyway}`)
+  )
+    return '';
+  if (!(await confirmFiles(files))) return '';
+  const { outcome } = await membership.connection.request(
+    { type: 'hand-in', assignment: id, files },
+    30_000,
+  );
+  if (outcome === 'closed') return texts.isClosed;
+  if (outcome !== 'stored') return outcome === 'too-fast' ? texts.handInLater : texts.notHandedIn;
+  const names = namesOf(Object.values(files).flatMap((each) => Object.keys(listOf(each))));
+  const rest = leftOut.length === 0 ? '' : fill(texts.handInLeftOut, { names: namesOf(leftOut) });
+  return `${names ? fill(texts.filesHandedIn, { names }) : texts.handedInNoFiles} ${rest}`;
+}
+
+/** Resolves with the outcome in words. */
+async function withdraw(assignment: string, id: string): Promise<string> {
+  const { outcome } = await membership.connection.request({
+    type: 'withdraw',
+    assignment,
+    handIn: id,
+  });
+  if (outcome === 'stored') return texts.withdrawn;
+  if (outcome === 'closed') return texts.isClosed;
+  return outcome === 'conflict' ? texts.withdrawRefused : texts.notWithdrawn;
+}
+
+function Feedback({
+  assignment,
+  grade,
+}: {
+  readonly assignment: Assignment;
+  readonly grade: Grade;
+}): VNode {
+  const { handIn, comment, recheck } = grade;
+  return (
+    <>
+      {failuresOf(assignment, grade).map(({ place, found }) => (
+        <p key={place} data-trouble="true">
+          {fill(texts.recheckFailed, { step: stepTitle(place), found })}
+        </p>
+      ))}
+      {recheck && <p>{recheck === 'waiting' ? texts.recheckWaiting : texts.recheckUnchecked}</p>}
+      {handIn?.isOld && <p data-trouble="true">{texts.handInIsOld}</p>}
+      {handIn?.isAfterMark && <p>{texts.markIsOld}</p>}
+      {comment && <blockquote class="class-comment">{comment}</blockquote>}
+    </>
+  );
+}
+
+function Terms({
+  assignment,
+  grade,
+}: {
+  readonly assignment: Assignment;
+  readonly grade: Grade | undefined;
+}): VNode {
+  const { dueAtMs, closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+  const { points: max, latePercent: percent, isHidden } = assignment;
+  const terms = [
+    dueAtMs !== null &&
+      fill(dueAtMs === assignment.dueAtMs ? texts.due : texts.extendedTo, {
+        time: timeText(dueAtMs),
+      }),
+    dueAtMs !== null && percent && `${texts.latePenalty} ${fill(texts.latePercent, { percent })}`,
+    closesAtMs !== null && fill(texts.closes, { time: timeText(closesAtMs) }),
+  ];
+  return (
+    <p class="class-terms">
+      <strong>
+        {fill(isHidden ? texts.marksHidden : texts.pointsOf, { points: grade?.points ?? 0, max })}
+      </strong>{' '}
+      {terms.filter(Boolean).map((term) => (
+        <small key={term}>{term}</small>
+      ))}
+    </p>
+  );
+}
+
+export function AssignmentCard({ assignment }: { readonly assignment: Assignment }): VNode {
+  const [news, setNews] = useState('');
+  useEffect(loadTitles, []);
+  const { title } = assignment;
+  const grade = gradeIn({ grades: membership.grades.value }, assignment);
+  const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+  const isClosed = closesAtMs !== null && closesAtMs < membership.nowMs.value;
+  const openCount = openStepsOf(assignment, grade).length;
+  const status = useRef<HTMLParagraphElement>(null);
+  // The outcome is below the button, which is often at the panel's lower edge. A new submission also adds lines.
+  useEffect(() => {
+    status.current?.scrollIntoView({ block: 'nearest' });
+  }, [news, grade?.handIn?.id]);
+  const send = async () => {
+    const context = { texts, nowMs: membership.nowMs.value, titleOf: stepTitle };
+    const question = questionBeforeHandIn(assignment, grade, context);
+    if (question !== '' && !confirm(question)) return;
+    setNews(texts.handingIn);
+    setNews(await handIn(assignment).catch(() => texts.unreadable));
+  };
+  const takeBack = async () => {
+    if (grade?.handIn && confirm(texts.withdrawSure))
+      setNews(await withdraw(assignment.id, grade.handIn.id));
+  };
+  return (
+    <section aria-label={title}>
+      <h2>
+        {title} {membership.isOverdue(assignment) && <mark>{texts.overdue}</mark>}
+        {grade?.handIn && 0 < openCount && (
+          <mark>{fill(texts.openSteps, { count: openCount })}</mark>
+        )}
+      </h2>
+      <Terms assignment={assignment} grade={grade} />
+      <AssignedSteps assignment={assignment} grade={grade} />
+      {!assignment.countsHelped && <small>{texts.showMeEarnsNothing}</small>}
+      {!assignment.isHidden && grade && (
+        <details>
+          <summary>{texts.howItAddsUp}</summary>
+          <GradeAccount assignment={assignment} grade={grade} titleOf={stepTitle} />
+        </details>
+      )}
+      {grade && <Feedback assignment={assignment} grade={grade} />}
+      {isClosed && <p>{texts.isClosed}</p>}
+      <p class="class-actions">
+        <Button
+          kind="primary"
+          label={texts.handIn}
+          disabled={isClosed || news === texts.handingIn}
+          onClick={send}
+        />
+        {!isClosed && grade?.handIn?.mayWithdraw && (
+          <Button label={texts.withdraw} onClick={takeBack} />
+        )}
+        {grade?.handIn && (
+          <small>{fill(texts.handedIn, { time: timeText(grade.handIn.atMs) })}</small>
+        )}
+        {0 < (grade?.daysLate ?? 0) && (
+          <small data-trouble="true">{fill(texts.late, { days: grade?.daysLate })}</small>
+        )}
+      </p>
+      {news && (
+        <p ref={status} class="class-outcome" role="status">
+          {news}
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,237 @@
+import { computed, signal } from '@preact/signals';
+import { render, type VNode } from 'preact';
+import { gradeIn } from '../../../class/grades/assignment-rows.ts';
+import { deadlinesOf } from '../../../class/grades/grade-words.ts';
+import type { Assignment } from '../../../class/work/work-schemas.ts';
+import { fill } from '../../../ui/translate.ts';
+import { keepingPlace } from '../../islands/keep-place.ts';
+import { ClassTimer, Countdown } from '../board.tsx';
+import { readClassItem } from '../class-token.ts';
+import { Button } from '../shared-views.tsx';
+import { tabNote } from '../tab-note.ts';
+import { AssignmentCard } from './assignments-card.tsx';
+import { openStepsOf } from './before-hand-in.ts';
+import { HintCard, LeadCard, PollCard, RequestCard, ShownCard } from './board-cards.tsx';
+import { membership } from './membership.ts';
+import { AccountCard, MovedCard, QuestionCard } from './own-cards.tsx';
+import { texts } from './texts.ts';
+
+type Card = 'account' | 'question' | 'assignments' | 'news';
+
+const timer = new ClassTimer();
+/** The assignment that a learning platform or the start page has opened. The panel shows it above the others. */
+const launched = signal<string | null>(takeLaunchedAssignment());
+/** What the learner has opened. */
+const opened = signal<Card | undefined>(launched.value === null ? undefined : 'assignments');
+/** The news that the learner has closed. Any other news opens the panel again. */
+const seen = tabNote('seen');
+const news = computed(() => {
+  const { announcement, poll, lead, shown } = membership.board.value ?? {};
+  const { hint, question, fileNews, diskNews } = membership;
+  const all = [
+    announcement,
+    poll,
+    lead,
+    shown,
+    hint.value,
+    fileNews.value,
+    diskNews.value,
+    membership.isMoved.value && texts.moved,
+    0 < membership.unclaimed.value.length && membership.unclaimed.value,
+    question.value === 'answered',
+  ];
+  return all.filter(Boolean).map((each) => JSON.stringify(each));
+});
+const hasUnseen = computed(() => news.value.some((each) => !seen.value.split('\n').includes(each)));
+const isOpen = computed(() => hasUnseen.value || Boolean(opened.value ?? membership.request.value));
+
+/** Puts the control into the page's header, and its panel beside the page. */
+export function showClassControl(): void {
+  const control = document.createElement('section');
+  control.className = 'class-ui class-control';
+  control.setAttribute('aria-label', texts.theClass);
+  const panel = document.createElement('div');
+  panel.setAttribute('aria-live', 'polite');
+  document.querySelector('.site-bar')?.after(panel);
+  // On a phone, the open lab makes the header inert. Stop must still work.
+  const isNarrow = matchMedia('(max-width: 63.99rem)');
+  const place = () =>
+    (isNarrow.matches ? panel : document.querySelector('.site-tools'))?.before(control);
+  isNarrow.addEventListener('change', place);
+  place();
+  const { classList } = document.documentElement;
+  classList.add('in-class');
+  // Each of these takes room from the lesson's text.
+  const layOut = (name: string, isOn: boolean) => {
+    if (classList.contains(name) !== isOn) keepingPlace(() => classList.toggle(name, isOn));
+  };
+  isOpen.subscribe((value) => layOut('has-class-panel', value));
+  membership.shownScreen.subscribe((screen) => layOut('has-class-screen', screen !== undefined));
+  membership.sharing.subscribe(({ isShared }) => layOut('is-sharing', isShared));
+  membership.board.subscribe((board) => {
+    if (board !== undefined) timer.take(board);
+    classList.toggle('is-show-me-off', board?.isShowMeOff ?? readClassItem('show-me') === 'off');
+  });
+  render(<Control />, control);
+  render(<Panel />, panel);
+  const reminder = document.createElement('div');
+  document.querySelector('main.home')?.prepend(reminder);
+  if (reminder.isConnected) render(<Reminder />, reminder);
+}
+
+function isToDo(assignment: Assignment): boolean {
+  const grade = gradeIn({ grades: membership.grades.value }, assignment);
+  const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+  const isClosed = closesAtMs !== null && closesAtMs < membership.nowMs.value;
+  return !isClosed && !grade?.handIn && 0 < openStepsOf(assignment, grade).length;
+}
+
+/** Leads from the start page, where a learner arrives after joining, to the newest unfinished assignment. */
+function Reminder(): VNode | null {
+  const assignment = membership.assignments.value.findLast(isToDo);
+  if (assignment === undefined) return null;
+  const open = () => {
+    launched.value = assignment.id;
+    opened.value = 'assignments';
+  };
+  return (
+    <p class="class-ui class-reminder">
+      <Button
+        kind="primary"
+        label={fill(texts.openAssignment, { title: assignment.title })}
+        onClick={open}
+      />
+    </p>
+  );
+}
+
+/** Removes the assignment from the address, so that a reload does not open the panel again. */
+function takeLaunchedAssignment(): string | null {
+  const address = new URL(location.href);
+  const id = address.searchParams.get('assignment');
+  if (id === null) return null;
+  address.searchParams.delete('assignment');
+  history.replaceState(history.state, '', address);
+  return id;
+}
+
+function closePanel(): void {
+  opened.value = undefined;
+  if (membership.question.value === 'answered') membership.question.value = undefined;
+  seen.value = news.value.join('\n');
+}
+
+function Opener({ card, label }: { readonly card: Card; readonly label: string }): VNode {
+  const isShown = opened.value === card || (card === 'news' && hasUnseen.value);
+  return (
+    <button
+      type="button"
+      class="quiet"
+      data-card={card}
+      data-trouble={card === 'account' && membership.trouble.value !== ''}
+      aria-expanded={isShown}
+      onClick={isShown ? closePanel : () => (opened.value = card)}
+    >
+      {label}
+    </button>
+  );
+}
+
+function Control(): VNode {
+  const { me, trouble, outbox, sharing } = membership;
+  const count = outbox.unsent.value.length;
+  const overdue = membership.assignments.value.filter((each) => membership.isOverdue(each)).length;
+  return (
+    <>
+      <Opener
+        card="account"
+        label={trouble.value || fill(texts.inClass, { name: me.value?.name })}
+      />
+      {trouble.value !== '' && 0 < count && (
+        <strong role="status">{fill(texts.unsent, { count })}</strong>
+      )}
+      <Countdown timer={timer} texts={texts} />
+      {0 < membership.assignments.value.length && (
+        <Opener card="assignments" label={texts.assignments} />
+      )}
+      {0 < overdue && <OverdueMark count={overdue} />}
+      <Opener card="question" label={texts.askForHelp} />
+      {0 < news.value.length && (
+        <Opener card="news" label={fill(texts.news, { count: news.value.length })} />
+      )}
+      {sharing.value.isShared && <SharingBadge />}
+    </>
+  );
+}
+
+/** Takes no room, because the header of a phone has none left. */
+function OverdueMark({ count }: { readonly count: number }): VNode {
+  const label = fill(texts.overdueCount, { count });
+  return (
+    <span class="class-overdue" role="img" aria-label={label} title={label}>
+      !
+    </span>
+  );
+}
+
+/** Stop ends all that is shared. */
+function SharingBadge(): VNode {
+  const { isShown, keyboardForMs } = membership.sharing.value;
+  const stop = () => {
+    for (const consent of ['show', 'watch'] as const)
+      membership.connection.send({ type: 'allow', consent, isAllowed: false });
+  };
+  return (
+    <p class="class-badge" role="status">
+      <span>
+        {isShown ? texts.isShownToClass : texts.isWatched} {0 < keyboardForMs && texts.isTypedIn}
+      </span>
+      <Button label={texts.stop} onClick={stop} />
+    </p>
+  );
+}
+
+/** On a shared computer, the steps from before the sign-in may be somebody else's. */
+function ClaimCard(): VNode {
+  return (
+    <section>
+      <p>{fill(texts.unclaimed, { count: membership.unclaimed.value.length })}</p>
+      <p class="class-actions">
+        <Button kind="primary" label={texts.claim} onClick={() => membership.claim(true)} />
+        <Button label={texts.disown} onClick={() => membership.claim(false)} />
+      </p>
+    </section>
+  );
+}
+
+function Panel(): VNode | null {
+  if (!isOpen.value) return null;
+  const { announcement, poll, lead, shown } = membership.board.value ?? {};
+  const { request, hint, question } = membership;
+  return (
+    <aside class="class-ui class-panel" aria-label={texts.theClass}>
+      <header>
+        <strong>{texts.theClass}</strong>
+        <Button kind="quiet" label={texts.close} onClick={closePanel} />
+      </header>
+      {request.value && <RequestCard {...request.value} />}
+      {0 < membership.unclaimed.value.length && <ClaimCard />}
+      <MovedCard />
+      {opened.value === 'account' && <AccountCard />}
+      {opened.value === 'question' && <QuestionCard />}
+      {opened.value === 'assignments' &&
+        membership.assignments.value
+          .toReversed()
+          .sort((a, b) => Number(b.id === launched.value) - Number(a.id === launched.value))
+          .map((each) => <AssignmentCard key={each.id} assignment={each} />)}
+      {membership.fileNews.value && <section>{membership.fileNews.value}</section>}
+      {membership.diskNews.value && <section>{membership.diskNews.value}</section>}
+      {question.value === 'answered' && <section>{texts.answered}</section>}
+      {announcement && <section class="class-news">{announcement}</section>}
+      {hint.value && <HintCard key={hint.value.id} hint={hint.value} />}
+      {poll && <PollCard key={poll.id} poll={poll} />}
+      {shown && <ShownCard key={shown} name={shown} />}
+      {lead && <LeadCard lead={lead} />}
+    </aside>
+  );
+}

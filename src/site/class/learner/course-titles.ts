@@ -1,0 +1,51 @@
+import { signal } from '@preact/signals';
+import { currentStepId, type FormerSteps } from '../../../course/model/former-steps.ts';
+import { lang } from '../../i18n/page-language.ts';
+import { siteUrl } from '../../site-url.ts';
+import { isDrill } from '../work/drill-work.ts';
+import { texts } from './texts.ts';
+
+interface IndexEntry {
+  readonly id: string;
+  readonly lang: string;
+  readonly title: string;
+  readonly steps: readonly { readonly id: string; readonly title: string }[];
+  readonly formerSteps?: FormerSteps;
+}
+
+const index = signal<readonly IndexEntry[]>([]);
+let loading: Promise<unknown> | undefined;
+
+/** Fetches the titles, which few pages hold. Until they arrive, ids stand in for them. */
+export function loadTitles(): void {
+  loading ??= fetch(siteUrl('lessons.json'))
+    .then(async (response) => (index.value = await response.json()))
+    .catch(() => (loading = undefined));
+}
+
+function entryOf(lesson: string): IndexEntry | undefined {
+  const all = index.value.filter(({ id }) => id === lesson);
+  return all.find((each) => each.lang === lang) ?? all[0];
+}
+
+export function lessonTitle(lesson: string): string {
+  return isDrill(lesson) ? texts.drills : (entryOf(lesson)?.title ?? lesson);
+}
+
+/** A drill's step is its fault, which the learner has to find. */
+export function stepTitle(place: string): string {
+  if (isDrill(place)) return texts.drills;
+  return stepAt(place)?.title ?? place.slice(place.indexOf('#') + 1);
+}
+
+/** Returns the number that a step has in its lesson. */
+export function stepNumber(place: string): number | undefined {
+  return stepAt(place)?.number;
+}
+
+function stepAt(place: string): { readonly number: number; readonly title: string } | undefined {
+  const [lesson = '', step = ''] = place.split('#');
+  const { steps = [], formerSteps = {} } = entryOf(lesson) ?? {};
+  const at = steps.findIndex(({ id }) => id === currentStepId(step, formerSteps));
+  return steps[at] && { number: at + 1, title: steps[at].title };
+}

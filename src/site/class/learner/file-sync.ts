@@ -1,0 +1,202 @@
+import { effect, signal } from '@preact/signals';
+import { parseJson } from '../../../base/parse-json.ts';
+import type { SavedLesson } from '../../../class/work/saved-files.ts';
+import { isLessonId, lessonBytesMax } from '../../../class/work/work-limits.ts';
+import { fill } from '../../../ui/translate.ts';
+import {
+  type Deletion,
+  fileDeleted,
+  filesArrived,
+  labStarted,
+  progressChanged,
+  progressForgotten,
+} from '../../islands/page-signals.ts';
+import { storageName } from '../../site-url.ts';
+import { type FileList, filesOf, listOf } from '../../work/file-list.ts';
+import {
+  hashesOf,
+  hashOfText,
+  isDropped,
+  mergeFiles,
+  type SeenFiles,
+  withTaken,
+} from '../../work/merge-files.ts';
+import {
+  changeLessons,
+  lessonsWithProgress,
+  type StoredProgress,
+} from '../../work/progress-store.ts';
+import { workItems } from '../../work/web-storage.ts';
+import { readClassToken } from '../class-token.ts';
+import { readEditedFiles } from '../work/collect-work.ts';
+import { isDrill } from '../work/drill-work.ts';
+import { fitFiles, isOwnWork } from '../work/fit-files.ts';
+import { membership } from './membership.ts';
+import { texts } from './texts.ts';
+
+/** What this browser has seen last of a lesson's files in the class. */
+interface Seen extends SeenFiles {
+  readonly version: string | null;
+  /** Release f787ccfa noted here which files the lesson's machines do not have yet. */
+  readonly forMachines: readonly string[];
+}
+
+const settleMs = 1_500;
+const retryMs = 15_000;
+/** Keeps the requests below the server's limit of 20 a second. */
+const pauseMs = 100;
+
+/** Keeps the learner's edited files the same in this browser and in the class. */
+class FileSync {
+  /** Grows after each round, so that views can read the state again. */
+  readonly rounds = signal(0);
+  #running: Promise<void> = Promise.resolve();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  start(): void {
+    progressChanged.listen(() => this.#runIn(settleMs));
+    progressForgotten.listen((lesson) => {
+      if (!membership.isSigningOut) remember(lesson, { isReset: true });
+    });
+    fileDeleted.listen(rememberDeletion);
+    labStarted.listen(() => this.#runIn(0));
+    effect(() => {
+      if (membership.savedVersions.value !== undefined) this.#runIn(0);
+    });
+  }
+
+  #runIn(delayMs: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.run(), delayMs);
+  }
+
+  /** Resolves when every lesson has had one try. */
+  run(): Promise<void> {
+    this.#running = this.#running.then(async () => {
+      const remote = Object.keys(membership.savedVersions.value ?? {});
+      const own = await lessonsWithProgress().catch(() => []);
+      for (const lesson of new Set([...own, ...remote].filter(isLessonId))) {
+        if (!isSignedIn()) return;
+        // Each seed is a lab of its own, and its files are of no use elsewhere.
+        if (isDrill(lesson)) continue;
+        const isDone = await syncLesson(lesson).catch(() => false);
+        if (!isDone) this.#runIn(retryMs);
+      }
+      this.rounds.value += 1;
+    });
+    return this.#running;
+  }
+}
+
+export const fileSync = new FileSync();
+
+/** Whether the class has confirmed this content of a file. */
+export function isStoredInClass(lesson: string, key: string, text: string): boolean {
+  return seenOf(lesson).hashes[key] === hashOfText(text);
+}
+
+/** After a sign-out in any tab, nothing may be stored in this browser. */
+function isSignedIn(): boolean {
+  return !membership.isSigningOut && readClassToken() === membership.token;
+}
+
+/** Returns false if it should be tried again. */
+async function syncLesson(lesson: string): Promise<boolean> {
+  const { connection, savedVersions } = membership;
+  await passOnOldNotes(lesson);
+  if (savedVersions.value === undefined) return true;
+  if (
+    isUnchanged(seenOf(lesson), savedVersions.value[lesson] ?? null, await readEditedFiles(lesson))
+  )
+    return true;
+  await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  const before = seenOf(lesson).version;
+  const read = await connection.request({ type: 'read-files', lesson });
+  // Another tab has synchronised meanwhile, so the response may be older than this browser's files.
+  if (seenOf(lesson).version !== before) return false;
+  if (read.outcome !== 'stored' || !isSignedIn()) return false;
+  const { version, files } = read.result as SavedLesson;
+  const theirs = listOf(files);
+  const give = await takeFiles(lesson, theirs);
+  remember(lesson, { version, hashes: hashesOf(theirs) });
+  const { list, leftOut } = fitFiles(theirs, give, lessonBytesMax);
+  if (0 < leftOut.length) note(fill(texts.filesLeftOut, { names: namesOf(leftOut) }));
+  if (leftOut.length === Object.keys(give).length) return true;
+  const request = { type: 'save-files', lesson, base: version, files: filesOf(list) } as const;
+  const { outcome, result } = await connection.request(request);
+  if (outcome === 'too-large') note(texts.filesFull);
+  if (outcome === 'stored') remember(lesson, { version: String(result), hashes: hashesOf(list) });
+  return outcome === 'stored' || outcome === 'too-large';
+}
+
+function rememberDeletion({ lessonId, machine, path }: Deletion): void {
+  const { hashes, deleted = [] } = seenOf(lessonId);
+  const gone = Object.keys(hashes).filter((key) => `${key}/`.startsWith(`${machine}${path}/`));
+  if (0 < gone.length) remember(lessonId, { deleted: [...new Set([...deleted, ...gone])] });
+}
+
+function isUnchanged(seen: Seen, version: string | null, own: FileList): boolean {
+  return (
+    seen.version === version &&
+    Object.entries(own).every(
+      ([key, text]) => !isOwnWork(key) || seen.hashes[key] === hashOfText(text),
+    ) &&
+    Object.keys(seen.hashes).every((key) => key in own || isDropped(seen, key))
+  );
+}
+
+/** Stores the server's changed files in this browser. Returns the local changes to upload. */
+async function takeFiles(lesson: string, theirs: FileList): Promise<FileList> {
+  const [seen, nowMs] = [seenOf(lesson), Date.now()];
+  let merge = mergeFiles(await readEditedFiles(lesson), theirs, seen);
+  if (0 < Object.keys(merge.take).length) {
+    await changeFiles(lesson, (progress) => {
+      // The lab may have stored a file meanwhile.
+      merge = mergeFiles(listOf(progress.files), theirs, seen);
+      return withTaken(progress, merge.take, nowMs);
+    });
+  }
+  if (0 < merge.copies.length) note(fill(texts.bothKept, { names: namesOf(merge.copies) }));
+  return Object.fromEntries(Object.entries(merge.give).filter(([key]) => isOwnWork(key)));
+}
+
+async function passOnOldNotes(lesson: string): Promise<void> {
+  const { forMachines } = seenOf(lesson);
+  if (forMachines.length === 0) return;
+  await changeFiles(lesson, (progress) => ({
+    ...progress,
+    incoming: [...(progress.incoming ?? []), ...forMachines],
+  }));
+  remember(lesson, { forMachines: [] });
+}
+
+async function changeFiles(
+  id: string,
+  change: (progress: StoredProgress) => StoredProgress,
+): Promise<void> {
+  await changeLessons([[{ id, contentHash: '' }, change]]);
+  filesArrived.send();
+}
+
+export function namesOf(keys: readonly string[]): string {
+  const names = keys.slice(0, 5).map((key) => key.slice(key.lastIndexOf('/') + 1));
+  return names.join(', ') + (5 < keys.length ? ' …' : '');
+}
+
+function note(text: string): void {
+  membership.fileNews.value = text;
+}
+
+function keyOf(lesson: string): string {
+  return storageName(`classroom-files:${membership.owner}:${lesson}`);
+}
+
+function seenOf(lesson: string): Seen {
+  const stored = parseJson(workItems.read(keyOf(lesson)) ?? '{}') as Partial<Seen>;
+  return { version: null, hashes: {}, forMachines: [], ...stored };
+}
+
+function remember(lesson: string, change: Partial<Seen>): void {
+  if (isSignedIn())
+    workItems.write(keyOf(lesson), JSON.stringify({ ...seenOf(lesson), ...change }));
+}

@@ -1,0 +1,238 @@
+import { signal } from '@preact/signals';
+import { render, type VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { EntryMessage } from '../../../class/messages/client-messages.ts';
+import type { ServerMessage } from '../../../class/messages/server-messages.ts';
+import { nameKey } from '../../../class/people/display-name.ts';
+import { isPersonalCode } from '../../../class/people/join-code.ts';
+import { fill } from '../../../ui/translate.ts';
+import { lang } from '../../i18n/page-language.ts';
+import { siteAddress, siteUrl } from '../../site-url.ts';
+import { ClassConnection } from '../class-connection.ts';
+import { readClassItem, readClassToken, storeClassToken } from '../class-token.ts';
+import { part } from '../page-part.ts';
+import { refusalText } from '../refusal.ts';
+import { Button, type Fields, submitted } from '../shared-views.tsx';
+import { isDrill } from '../work/drill-work.ts';
+import { activateClass, type MyClass, readMyClasses, rememberClass } from './my-classes.ts';
+import { texts } from './texts.ts';
+import { takeTicks } from './ticks.ts';
+
+/** The page for joining, signing in, switching between classes and signing out. */
+const activeToken = readClassToken();
+const status = signal('');
+/** Whether the status says why joining has failed. */
+const isRefused = signal(false);
+/** Says who cannot be signed in from a link, because somebody else still is. */
+const waiting = signal('');
+const hash = location.hash.slice(1);
+/** A learning platform also names the lesson and the assignment to open. */
+const [, linkedToken, linkedLesson, linkedAssignment] =
+  /^token=([^&]+)(?:&lesson=([\w-]+\/[\w-]+)(?:&assignment=([\w-]+))?$)?/.exec(hash) ?? [];
+let connection: ClassConnection | undefined;
+
+function enter(first: EntryMessage): void {
+  if (connection !== undefined) return;
+  status.value = texts.connecting;
+  isRefused.value = false;
+  let entry = first;
+  connection = new ClassConnection({
+    entry: () => entry,
+    onMessage(message) {
+      if (message.type === 'waiting') entry = { type: 'resume', token: message.token };
+      if (message.type === 'joined') settle(message, first.type === 'join');
+      else onMessage(message);
+    },
+    onLost() {
+      if (entry.type === 'resume') status.value = texts.lost;
+      else giveUp(texts.noClass);
+    },
+  });
+}
+
+function giveUp(reason: string): void {
+  connection?.close();
+  connection = undefined;
+  status.value = reason;
+  isRefused.value = true;
+}
+
+function onMessage(message: ServerMessage): void {
+  switch (message.type) {
+    case 'refused':
+      giveUp(refusalText(message.reason, texts));
+      return;
+    case 'waiting':
+      // After a reload, the learner keeps the place at the door.
+      if (activeToken === undefined) storeClassToken(message.token);
+      status.value = fill(texts.waitingAtDoor, { name: message.name });
+      return;
+    case 'admitted':
+      connection?.enter();
+      return;
+    case 'removed':
+      if (activeToken === undefined) storeClassToken(undefined);
+      giveUp(texts.removed);
+      return;
+    default:
+  }
+}
+
+/** Makes the class the active one, unless that would mix the work of two people. */
+function settle(joined: Extract<ServerMessage, { readonly type: 'joined' }>, isNew: boolean): void {
+  const backOut = (reason: string): void => {
+    // Joining by name has created a learner. Without a stored token, no browser could use it.
+    if (isNew && readClassToken() !== joined.token) connection?.send({ type: 'leave' });
+    giveUp(reason);
+  };
+  const mine = readMyClasses();
+  const known = mine.find(({ classId }) => classId === joined.classId);
+  const leftBy = readClassItem('left-by');
+  const other = [...mine, ...(leftBy === undefined ? [] : [{ name: leftBy }])].find(
+    ({ name }) => nameKey(name) !== nameKey(joined.name),
+  );
+  if (known !== undefined && known.learner !== joined.learner) {
+    backOut(fill(texts.signOutFirst, known));
+    if (linkedToken !== undefined)
+      waiting.value = fill(texts.launchedAsOther, { name: joined.name, other: known.name });
+  } else if (joined.isEnrolled && other !== undefined && other.name === leftBy) {
+    backOut(fill(texts.deleteLeftFirst, other));
+  } else if (
+    known === undefined &&
+    other !== undefined &&
+    !confirm(fill(texts.samePerson, other))
+  ) {
+    backOut('');
+  } else {
+    rememberClass(joined);
+    activateClass(joined);
+    void takeTicks(joined).finally(toCourse);
+  }
+}
+
+/** The last learner has signed out without deleting. Those files would go to the next learner's account. */
+function LeftWork(): VNode | null {
+  const name = readClassItem('left-by');
+  if (name === undefined) return null;
+  const erase = async () => {
+    if (!confirm(fill(texts.deleteLeftSure, { name }))) return;
+    await (await import('../../work/stored-work.ts')).deleteAllWork();
+    reopen();
+  };
+  return (
+    <p class="class-actions">
+      {fill(texts.leftWork, { name })} <Button label={texts.deleteLeft} onClick={erase} />
+    </p>
+  );
+}
+
+function toCourse(): void {
+  const isLesson = linkedLesson !== undefined && !isDrill(linkedLesson);
+  // Not in sessionStorage: on a busy computer, Chrome shows the next page a storage without the last change.
+  const query = linkedAssignment === undefined ? '' : `?assignment=${linkedAssignment}`;
+  location.replace(siteUrl(`${lang}/${isLesson ? `${linkedLesson}/` : ''}`) + query);
+}
+
+function MyClasses(): VNode {
+  const classes = readMyClasses();
+  const switchTo = (chosen: MyClass) => {
+    activateClass(chosen);
+    toCourse();
+  };
+  return (
+    <div class="class-ui class-stack">
+      {1 < classes.length && <h2>{texts.myClasses}</h2>}
+      {1 < classes.length &&
+        classes.map((each) => (
+          <p key={each.classId} class="class-actions">
+            <strong>{each.title || texts.unnamedClass}</strong>
+            {each.token === activeToken ? (
+              <small>{texts.activeClass}</small>
+            ) : (
+              <Button label={texts.switchClass} onClick={() => switchTo(each)} />
+            )}
+          </p>
+        ))}
+      <details open={hash !== ''}>
+        <summary>{texts.joinAnother}</summary>
+        <small>{texts.joinAnotherUse}</small>
+        <JoinForm />
+      </details>
+    </div>
+  );
+}
+
+/** Says at once that a static host has no class. */
+function probe(): void {
+  const socket = new WebSocket(`${siteAddress().replace(/^http/, 'ws')}/classroom`);
+  socket.onopen = () => socket.close();
+  socket.onerror = () => {
+    status.value ||= texts.noClass;
+  };
+}
+
+function JoinForm(): VNode {
+  const [code, setCode] = useState(linkedToken === undefined ? hash : '');
+  const isPersonal = isPersonalCode(code);
+  const join = (field: Fields) => {
+    // Another tab may have joined meanwhile.
+    if (readClassToken() !== activeToken) location.reload();
+    else
+      enter(isPersonal ? { type: 'sign-in', code } : { type: 'join', code, name: field('name') });
+  };
+  return (
+    <form class="class-ui class-stack" data-join onSubmit={(event) => join(submitted(event))}>
+      <p>{texts.joinIntro}</p>
+      <label>
+        {texts.code}
+        <input
+          name="code"
+          required
+          maxLength={40}
+          autocomplete="off"
+          autocapitalize="characters"
+          spellcheck={false}
+          value={code}
+          onInput={(event) => setCode(event.currentTarget.value)}
+        />
+      </label>
+      <label hidden={isPersonal}>
+        {texts.name}
+        <input name="name" required={!isPersonal} maxLength={40} autocomplete="off" />
+      </label>
+      <button type="submit" class="primary">
+        {texts.join}
+      </button>
+      <p role="status" data-trouble={isRefused.value}>
+        {status.value}
+      </p>
+      {status.value === texts.noClass && (
+        <a href={siteUrl(`${lang}/class/homework/`)}>{texts.homeworkTitle}</a>
+      )}
+      <LeftWork />
+      {location.protocol !== 'https:' && <small>{texts.notEncrypted}</small>}
+    </form>
+  );
+}
+
+function reopen(): void {
+  if (hash !== '') history.replaceState(null, '', `#${hash}`);
+  location.reload();
+}
+
+// A token or a personal code is a secret, so it does not stay in the address bar.
+history.replaceState(null, '', location.pathname);
+if (activeToken === undefined) render(<JoinForm />, part('join'));
+else if (activeToken !== linkedToken)
+  void import('./sign-out.tsx').then(({ SignOut }) =>
+    render(
+      <>
+        <SignOut onDone={reopen} blocked={waiting} />
+        <MyClasses />
+      </>,
+      part('join'),
+    ),
+  );
+if (linkedToken === undefined) probe();
+else if (linkedToken === activeToken) toCourse();
+else enter({ type: 'resume', token: linkedToken });

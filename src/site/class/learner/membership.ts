@@ -1,0 +1,242 @@
+import { signal } from '@preact/signals';
+import { gradeIn } from '../../../class/grades/assignment-rows.ts';
+import { isOverdue } from '../../../class/grades/grade-words.ts';
+import { stakesOf } from '../../../class/grades/stakes.ts';
+import type {
+  BoardView,
+  HintView,
+  ServerMessage,
+  SharedScreen,
+} from '../../../class/messages/server-messages.ts';
+import type { Assignment } from '../../../class/work/work-schemas.ts';
+import { fill } from '../../../ui/translate.ts';
+import { wasShown } from '../../work/shown-steps.ts';
+import { ClassConnection, type Outcome } from '../class-connection.ts';
+import { readClassItem, readClassToken, storeClassItem } from '../class-token.ts';
+import { readStakes } from '../point-cost.ts';
+import { refusalText } from '../refusal.ts';
+import { rememberClass } from './my-classes.ts';
+import { type LastingMessage, Outbox } from './outbox.ts';
+import { labOfPage, ScreenSender } from './screen-sender.ts';
+import { texts } from './texts.ts';
+import { readTicks, takeTicks } from './ticks.ts';
+
+type MessageOf<T extends ServerMessage['type']> = Extract<ServerMessage, { readonly type: T }>;
+
+/** The server closes the connection over any other name, which an imported file could hold. */
+const placePattern = /#[a-z][a-z0-9-]{0,60}$/;
+
+const nothingShared = {
+  type: 'sharing',
+  isShared: false,
+  isShown: false,
+  keyboardForMs: 0,
+} as const;
+
+/** This browser in its class: the connection, and what the class has told it. */
+class Membership {
+  readonly token = readClassToken() ?? '';
+  readonly me = signal<MessageOf<'joined'> | undefined>(undefined);
+  /** Why the learner is not in the class now. Empty while the learner is. */
+  readonly trouble = signal<string>(texts.connecting);
+  readonly board = signal<BoardView | undefined>(undefined);
+  /** The server's time, at most half a minute old. A learner's clock may be wrong. */
+  readonly nowMs = signal(0);
+  readonly hint = signal<HintView | undefined>(undefined);
+  readonly request = signal<MessageOf<'requested'> | undefined>(undefined);
+  readonly sharing = signal<MessageOf<'sharing'>>(nothingShared);
+  readonly shownScreen = signal<SharedScreen | undefined>(undefined);
+  /** The passed steps that the server has stored. */
+  readonly confirmed = signal<readonly string[]>([]);
+  /** The steps that passed in this browser while the learner was not signed in. */
+  readonly unclaimed = signal<readonly string[]>([]);
+  /** The versions of the learner's files in the class, by lesson. Undefined while there is no connection. */
+  readonly savedVersions = signal<MessageOf<'saved'>['versions'] | undefined>(undefined);
+  /** What the learner should know about the last exchange of files. */
+  readonly fileNews = signal('');
+  readonly assignments = signal<MessageOf<'assignments'>['assignments']>([]);
+  readonly grades = signal<MessageOf<'grades'>['grades']>([]);
+  /** Why the learner cannot write to the own topics. Empty while the learner can. */
+  readonly diskNews = signal('');
+  /** The points that Show me would cost, by step. */
+  readonly stakes = signal(readStakes());
+  readonly isMoved = signal(false);
+  readonly hasCluster = signal(false);
+  readonly question = signal<'asked' | 'answered' | undefined>(undefined);
+  readonly connection: ClassConnection = new ClassConnection({
+    entry: () => ({ type: 'resume', token: this.token }),
+    onMessage: (message) => this.#receive(message),
+    onServers: (others) => storeClassItem('servers', others.join(' ')),
+    onLost: () => this.#interrupt(texts.lost),
+    onPaused: () => this.#interrupt(texts.tooManyTabs),
+  });
+  // A browser that joined with an earlier release has no learner's id.
+  readonly owner = readClassItem('learner') ?? this.token.slice(0, 8);
+  readonly outbox = new Outbox(this.owner, (message) => this.#deliver(message));
+  /** Whether this tab is the one that deletes the learner's work. */
+  isSigningOut = false;
+  readonly #sender = new ScreenSender((message) => this.connection.send(message));
+  #keyboardTimer: ReturnType<typeof setTimeout> | undefined;
+  #serverAheadMs = 0;
+
+  constructor() {
+    setInterval(() => (this.nowMs.value = Date.now() + this.#serverAheadMs), 30_000);
+  }
+
+  isOverdue(assignment: Assignment): boolean {
+    const grade = gradeIn({ grades: this.grades.value }, assignment);
+    return isOverdue(assignment, grade, this.nowMs.value);
+  }
+
+  /** Reports the unclaimed steps as the learner's own, or never asks about them again. */
+  claim(isOwn: boolean): void {
+    const places = this.unclaimed.value;
+    this.unclaimed.value = [];
+    if (!isOwn)
+      storeClassItem('disowned', [readClassItem('disowned') ?? [], places].flat().join(' '));
+    for (const place of isOwn ? places : []) {
+      const [lesson = '', step = ''] = place.split('#');
+      if (wasShown(place)) this.outbox.add({ type: 'show-me', lesson, step });
+      this.outbox.add({ type: 'checked', lesson, step, passed: true, found: '' });
+    }
+  }
+
+  async #findUnclaimed(): Promise<void> {
+    const ticks = await readTicks();
+    const known = new Set([
+      ...this.confirmed.value,
+      ...(readClassItem('disowned')?.split(' ') ?? []),
+      ...this.outbox.unsent.value.flatMap((each) =>
+        each.type === 'checked' && each.passed ? `${each.lesson}#${each.step}` : [],
+      ),
+    ]);
+    this.unclaimed.value = ticks.filter((place) => !known.has(place) && placePattern.test(place));
+  }
+
+  async #deliver(message: LastingMessage & { readonly id: string }): Promise<Outcome> {
+    const outcome = await this.connection.deliver(message);
+    if (outcome === 'stored' && message.type === 'checked' && message.passed) {
+      this.confirmed.value = [...this.confirmed.value, `${message.lesson}#${message.step}`];
+    }
+    return outcome;
+  }
+
+  #receive(message: ServerMessage): void {
+    switch (message.type) {
+      case 'joined':
+        this.trouble.value = '';
+        this.me.value = message;
+        this.confirmed.value = message.passed;
+        // Another tab may have switched to another class, or signed out.
+        if (readClassToken() !== this.token) return;
+        storeClassItem('user', message.user);
+        rememberClass(message);
+        void takeTicks(message);
+        this.#findUnclaimed().catch(() => undefined);
+        void this.outbox.flush();
+        return;
+      case 'waiting':
+        this.#interrupt(fill(texts.waitingAtDoor, { name: message.name }));
+        return;
+      case 'admitted':
+        this.#interrupt(texts.connecting);
+        this.connection.enter();
+        return;
+      case 'removed':
+      case 'refused':
+        // The token stays. The instructor may restore the learner, or another class may run at this address today.
+        this.connection.close();
+        storeClassItem('user', undefined);
+        storeClassItem('show-me', undefined);
+        storeClassItem('stakes', undefined);
+        this.stakes.value = {};
+        this.isMoved.value = message.type === 'refused' && message.reason === 'moved';
+        this.me.value = undefined;
+        this.board.value = undefined;
+        this.#interrupt(
+          message.type === 'removed' ? texts.removed : refusalText(message.reason, texts),
+        );
+        return;
+      default:
+        this.#show(message);
+    }
+  }
+
+  #show(message: ServerMessage): void {
+    switch (message.type) {
+      case 'board':
+        this.board.value = message.board;
+        this.nowMs.value = message.board.nowMs;
+        this.#serverAheadMs = message.board.nowMs - Date.now();
+        storeClassItem('show-me', message.board.isShowMeOff ? 'off' : undefined);
+        return;
+      case 'saved':
+        this.savedVersions.value = message.versions;
+        return;
+      case 'assignments':
+        this.assignments.value = message.assignments;
+        this.#storeStakes();
+        return;
+      case 'grades':
+        this.grades.value = message.grades;
+        this.#storeStakes();
+        return;
+      case 'hint':
+        this.hint.value = message.hint;
+        return;
+      case 'screen':
+        this.shownScreen.value = message.screen;
+        return;
+      case 'requested':
+        this.request.value = message;
+        return;
+      case 'sharing':
+        this.#share(message);
+        return;
+      case 'typed':
+        // This page checks the consent too, not only the server.
+        if (0 < this.sharing.value.keyboardForMs) labOfPage()?.pressKeys(message.data);
+        return;
+      case 'cluster':
+        this.hasCluster.value = message.isOpen;
+        return;
+      case 'disk':
+        this.diskNews.value =
+          message.exceededMb === null ? '' : fill(texts.diskFull, { size: message.exceededMb });
+        return;
+      case 'answered':
+        this.question.value = 'answered';
+        return;
+      default:
+      // Other messages are for instructors.
+    }
+  }
+
+  #storeStakes(): void {
+    if (readClassToken() !== this.token) return;
+    const stakes = stakesOf(this.assignments.value, this.grades.value, this.nowMs.value);
+    storeClassItem('stakes', JSON.stringify(stakes));
+    this.stakes.value = stakes;
+  }
+
+  #share(state: MessageOf<'sharing'>): void {
+    this.sharing.value = state;
+    this.#sender.isOn = state.isShared;
+    clearTimeout(this.#keyboardTimer);
+    if (state.keyboardForMs === 0) return;
+    this.#keyboardTimer = setTimeout(
+      () => this.#share({ ...state, keyboardForMs: 0 }),
+      state.keyboardForMs,
+    );
+  }
+
+  /** The server forgets the consents of a lost connection. */
+  #interrupt(reason: string): void {
+    this.trouble.value = reason;
+    this.savedVersions.value = undefined;
+    this.request.value = undefined;
+    this.#share(nothingShared);
+  }
+}
+
+export const membership = new Membership();

@@ -1,0 +1,95 @@
+import type { VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { sharedPrefix } from '../../../class/cluster/cluster-user.ts';
+import { fill } from '../../../ui/translate.ts';
+import { lang } from '../../i18n/page-language.ts';
+import { siteUrl } from '../../site-url.ts';
+import { Button, type Fields, submitted } from '../shared-views.tsx';
+import { tabNote } from '../tab-note.ts';
+import { membership } from './membership.ts';
+import { texts } from './texts.ts';
+
+/** The text outlasts the card, and a page change by the instructor. */
+const draft = tabNote('question');
+
+export function QuestionCard(): VNode {
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => input.current?.focus(), []);
+  const { outbox, question } = membership;
+  const isUnsent = outbox.unsent.value.some(({ type }) => type === 'ask');
+  const ask = (field: Fields) => {
+    outbox.add({ type: 'ask', question: field('question') });
+    question.value = 'asked';
+    draft.value = '';
+  };
+  return (
+    <form onSubmit={(event) => ask(submitted(event))}>
+      <label>
+        {texts.yourQuestion}
+        <input
+          ref={input}
+          name="question"
+          maxLength={500}
+          required
+          autocomplete="off"
+          value={draft.value}
+          onInput={(event) => (draft.value = event.currentTarget.value)}
+        />
+      </label>
+      <button type="submit" class="primary">
+        {texts.send}
+      </button>
+      {question.value === 'asked' && <p>{isUnsent ? texts.notAskedYet : texts.asked}</p>}
+    </form>
+  );
+}
+
+export function AccountCard(): VNode {
+  const me = membership.me.value;
+  const leave = () => confirm(texts.leaveSure) && membership.connection.send({ type: 'leave' });
+  return (
+    <section>
+      <strong>{membership.trouble.value || me?.name}</strong>
+      {me?.title && <p>{me.title}</p>}
+      <small>{texts.whatIsSeen}</small>
+      {me && membership.hasCluster.value && (
+        <p>
+          {texts.classCluster} <code>classroom:9092</code>{' '}
+          {fill(texts.classTopics, { own: `${me.user}-`, shared: sharedPrefix })}
+        </p>
+      )}
+      {me?.isEnrolled === false && (
+        <details>
+          <summary>{texts.personalCode}</summary>
+          <p>
+            <code>{me.personalCode}</code>
+          </p>
+          <small>{texts.personalCodeUse}</small>
+        </details>
+      )}
+      <p class="class-actions">
+        <Button label={texts.signOut} onClick={() => location.assign(siteUrl(`${lang}/class/`))} />
+        <a href={siteUrl(`${lang}/class/`)}>{texts.myClasses}</a>
+        {me?.isEnrolled === false && (
+          <Button
+            kind="quiet"
+            label={texts.leave}
+            disabled={membership.trouble.value !== ''}
+            onClick={leave}
+          />
+        )}
+      </p>
+    </section>
+  );
+}
+
+export function MovedCard(): VNode | null {
+  if (!membership.isMoved.value) return null;
+  return (
+    <section>
+      <strong>{texts.moved}</strong>
+      <p>{texts.movedUse}</p>
+      <a href={siteUrl(`${lang}/class/`)}>{texts.signOut}</a>
+    </section>
+  );
+}

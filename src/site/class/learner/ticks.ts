@@ -1,0 +1,42 @@
+import { isLessonId } from '../../../class/work/work-limits.ts';
+import { solvedPlace } from '../../drills/solved-place.ts';
+import { ticksReplaced } from '../../islands/page-signals.ts';
+import { changeProgress, lessonsWithProgress, readProgress } from '../../work/progress-store.ts';
+import { markShown } from '../../work/shown-steps.ts';
+import { readClassItem, storeClassItem } from '../class-token.ts';
+import { isDrill } from '../work/drill-work.ts';
+
+interface Results {
+  readonly passed: readonly string[];
+  readonly helped: readonly string[];
+}
+
+/** Ticks the steps that the learner has passed elsewhere. Takes each once, so the learner can start a lesson again. */
+export async function takeTicks({ passed, helped }: Results): Promise<void> {
+  for (const place of helped) markShown(place);
+  const taken = new Set(readClassItem('ticks')?.split(' '));
+  const fresh = passed.filter((each) => !taken.has(each)).map((place) => place.split('#'));
+  const nowMs = Date.now();
+  let isStored = true;
+  for (const [id = '', places] of Map.groupBy(fresh, ([lesson]) => lesson)) {
+    const times = Object.fromEntries(places.map(([, step]) => [step, nowMs]));
+    const isKept = await changeProgress({ id, contentHash: '' }, (progress) => ({
+      ...progress,
+      passedAtMs: { ...times, ...progress.passedAtMs },
+    }));
+    isStored &&= isKept;
+  }
+  if (isStored) storeClassItem('ticks', passed.join(' '));
+  ticksReplaced.send();
+}
+
+/** Returns the steps that have passed in this browser, as `<lesson>#<step>`. A drill counts by its fault, not by its seed. */
+export async function readTicks(): Promise<readonly string[]> {
+  const ids = (await lessonsWithProgress()).filter((id) =>
+    isDrill(id) ? id === solvedPlace.id : isLessonId(id),
+  );
+  const all = await Promise.all(ids.map((id) => readProgress({ id, contentHash: '' })));
+  return all.flatMap(({ lessonId, passedAtMs }) =>
+    Object.keys(passedAtMs).map((step) => `${lessonId}#${step}`),
+  );
+}

@@ -1,0 +1,29 @@
+import type { ClassLesson } from '../../class/grades/current-steps.ts';
+import type { LearnerView } from '../../class/messages/server-messages.ts';
+import { currentStepId } from '../../course/model/former-steps.ts';
+import { texts } from './learner/texts.ts';
+import { drillsAsLesson } from './work/drill-work.ts';
+
+/** The lessons that `ClassLessons.astro` has put into the page. */
+export const lessons: readonly ClassLesson[] = JSON.parse(
+  document.querySelector<HTMLElement>('[data-class-lessons]')?.dataset['classLessons'] ?? '[]',
+);
+
+/** What an assignment can name. */
+export const assignable: readonly ClassLesson[] = [...lessons, drillsAsLesson(texts.drills)];
+
+export function stepTitle({ lesson, step }: Pick<LearnerView, 'lesson' | 'step'>): string {
+  return (
+    lessons.find(({ id }) => id === lesson)?.steps.find(({ id }) => id === step)?.title ??
+    step ??
+    ''
+  );
+}
+
+/** Returns the lesson's and the step's title for `<lesson>#<step>`. */
+export function placeTitle(place: string): string {
+  const [lesson = '', step = ''] = place.split('#');
+  const known = assignable.find(({ id }) => id === lesson);
+  const current = currentStepId(step, known?.formerSteps ?? {}) ?? step;
+  return `${known?.title ?? lesson}: ${stepTitle({ lesson, step: current })}`;
+}

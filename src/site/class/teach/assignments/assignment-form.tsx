@@ -1,0 +1,234 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
+import type { ClassLesson } from '../../../../class/grades/current-steps.ts';
+import { assignmentStepsMax } from '../../../../class/work/work-limits.ts';
+import type { Assignment, MarksChoice } from '../../../../class/work/work-schemas.ts';
+import { checksumOf } from '../../../../course/model/checksum.ts';
+import { fill } from '../../../../ui/translate.ts';
+import { newMessageId } from '../../class-connection.ts';
+import { assignable, placeTitle } from '../../lesson-index.ts';
+import { type Fields, timeText } from '../../shared-views.tsx';
+import { Action, RequestForm } from '../requests.tsx';
+import { teaching } from '../teaching.ts';
+import { texts } from '../texts.ts';
+import { TimeField, timeIn } from './time-field.tsx';
+
+interface FormProps {
+  /** Undefined for a new one. */
+  readonly assignment: Assignment | undefined;
+  onSaved(id: string): void;
+}
+
+const allSteps = assignable.flatMap(({ id, steps }) => steps.map((step) => `${id}#${step.id}`));
+
+function readFields(field: Fields): Omit<Assignment, 'id' | 'steps'> {
+  const closesAtMs = timeIn(field, 'closes');
+  const latePercent = Number(field('penalty'));
+  return {
+    title: field('title'),
+    points: Number(field('points')),
+    dueAtMs: timeIn(field, 'due'),
+    countsHelped: field('helped') === 'on',
+    ...(closesAtMs !== null && { closesAtMs }),
+    ...(0 < latePercent && { latePercent }),
+    ...(field('hidden') === 'on' && { isHidden: true }),
+  };
+}
+
+export function AssignmentForm({ assignment, onSaved }: FormProps): VNode {
+  // The id is made once, so a second try cannot add the assignment twice.
+  const [id] = useState(assignment?.id ?? newMessageId());
+  const [chosen, choose] = useState<ReadonlySet<string>>(new Set(assignment?.steps));
+  // A colleague may save another version while the form is open.
+  const [shown] = useState(assignment);
+  const base = assignment && checksumOf(assignment);
+  const isSure = (dueAtMs: number | null) => {
+    const isPast = dueAtMs !== null && dueAtMs < Date.now() && dueAtMs !== assignment?.dueAtMs;
+    if (isPast && !confirm(fill(texts.pastDueSure, { time: timeText(dueAtMs) }))) return false;
+    const isStale = shown !== undefined && checksumOf(shown) !== base;
+    return !isStale || confirm(texts.overwriteAssignmentSure);
+  };
+  const read = (field: Fields) => {
+    const steps = [...chosen].sort((a, b) => allSteps.indexOf(a) - allSteps.indexOf(b));
+    if (steps.length === 0 || assignmentStepsMax < steps.length)
+      return fill(texts.stepCount, { max: assignmentStepsMax });
+    const { dueAtMs, closesAtMs, latePercent } = readFields(field);
+    if (closesAtMs && dueAtMs && closesAtMs < dueAtMs) return texts.closesTooEarly;
+    if (latePercent && dueAtMs === null) return texts.penaltyNeedsDue;
+    if (!isSure(dueAtMs)) return '';
+    return async () => {
+      const marks = (field('marks') || 'keep') as MarksChoice;
+      await teaching.ask({
+        type: 'assign',
+        assignment: { id, steps, ...readFields(field) },
+        marks,
+        base,
+      });
+      onSaved(id);
+      return '';
+    };
+  };
+  const remove = assignment && (
+    <Action
+      label={texts.deleteAssignment}
+      sure={fill(texts.deleteAssignmentSure, assignment)}
+      message={{ type: 'unassign', assignment: id }}
+    />
+  );
+  return (
+    <RequestForm label={texts.save} read={read} actions={remove}>
+      <div class="teach-assignment">
+        <Settings assignment={assignment} />
+        <StepChoice assignment={assignment} chosen={chosen} choose={choose} />
+      </div>
+    </RequestForm>
+  );
+}
+
+function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
+  const { title = '', points = 10, dueAtMs = null, countsHelped = false } = assignment ?? {};
+  const { closesAtMs, latePercent, isHidden = false } = assignment ?? {};
+  const [typed, setTyped] = useState(points);
+  return (
+    <div class="class-stack">
+      <div class="teach-pair is-reversed">
+        <label>
+          {texts.assignmentTitle}
+          <input name="title" required maxLength={80} defaultValue={title} />
+        </label>
+        <label>
+          {texts.points}
+          <input
+            name="points"
+            type="number"
+            required
+            min={0.5}
+            max={1000}
+            step={0.5}
+            defaultValue={`${points}`}
+            onInput={(event) => setTyped(Number(event.currentTarget.value) || points)}
+          />
+        </label>
+      </div>
+      {assignment && typed !== points && <MarksQuestion assignment={assignment} points={typed} />}
+      <TimeField label={texts.dueDate} name="due" atMs={dueAtMs} />
+      <TimeField label={texts.closingTime} name="closes" atMs={closesAtMs} />
+      <label>
+        {texts.penaltyPercent}
+        <input
+          name="penalty"
+          type="number"
+          min={0}
+          max={100}
+          step={0.1}
+          defaultValue={`${latePercent ?? ''}`}
+        />
+      </label>
+      <fieldset class="class-stack teach-options" aria-label={texts.moreRules}>
+        <label class="class-check">
+          <input type="checkbox" name="helped" defaultChecked={countsHelped} />
+          {texts.countsHelped}
+        </label>
+        <label class="class-check">
+          <input type="checkbox" name="hidden" defaultChecked={isHidden} />
+          {texts.hideMarks}
+        </label>
+      </fieldset>
+    </div>
+  );
+}
+
+/** Asks what new points mean for the marks that were given by hand. The form cannot be saved without an answer. */
+function MarksQuestion({
+  assignment,
+  points,
+}: {
+  readonly assignment: Assignment;
+  readonly points: number;
+}): VNode | null {
+  const { learners = [] } = teaching.view.value ?? {};
+  const count = learners.filter((each) => gradeIn(each, assignment)?.isOverridden).length;
+  if (count === 0) return null;
+  return (
+    <fieldset class="teach-question">
+      <legend>{fill(texts.marksQuestion, { count })}</legend>
+      {(['scale', 'keep', 'clear'] as const).map((choice) => (
+        <label key={choice} class="class-check">
+          <input type="radio" name="marks" value={choice} required />
+          {fill(texts[`${choice}Marks`], { from: assignment.points, to: points })}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+interface Choosing {
+  readonly chosen: ReadonlySet<string>;
+  choose(places: ReadonlySet<string>): void;
+}
+
+/** Lists the lessons of the saved assignment first. */
+function StepChoice({
+  assignment,
+  chosen,
+  choose,
+}: Choosing & Pick<FormProps, 'assignment'>): VNode {
+  const isSaved = ({ id }: ClassLesson) =>
+    assignment?.steps.some((place) => place.startsWith(`${id}#`));
+  const lessons = [...assignable.filter(isSaved), ...assignable.filter((each) => !isSaved(each))];
+  return (
+    <div class="class-stack">
+      <small>{fill(texts.chosenSteps, { count: chosen.size })}</small>
+      <fieldset class="teach-steps" aria-label={texts.steps}>
+        {(assignment?.steps ?? [])
+          .filter((place) => !allSteps.includes(place))
+          .map((place) => (
+            <Tick
+              key={place}
+              label={placeTitle(place)}
+              places={[place]}
+              chosen={chosen}
+              choose={choose}
+            />
+          ))}
+        {lessons.map((lesson) => (
+          <LessonSteps key={lesson.id} lesson={lesson} chosen={chosen} choose={choose} />
+        ))}
+      </fieldset>
+    </div>
+  );
+}
+
+/** A lesson shows its steps once one of them is chosen. */
+function LessonSteps({ lesson, ...choosing }: Choosing & { readonly lesson: ClassLesson }): VNode {
+  const places = lesson.steps.map(({ id }) => `${lesson.id}#${id}`);
+  return (
+    <div>
+      <Tick label={lesson.title} places={places} {...choosing} />
+      {places.some((place) => choosing.chosen.has(place)) &&
+        lesson.steps.map(({ id, title }) => (
+          <Tick key={id} label={title} places={[`${lesson.id}#${id}`]} {...choosing} />
+        ))}
+    </div>
+  );
+}
+
+function Tick({
+  label,
+  places,
+  chosen,
+  choose,
+}: Choosing & { readonly label: string; readonly places: readonly string[] }): VNode {
+  const isOn = places.some((place) => chosen.has(place));
+  const toggle = () =>
+    choose(
+      new Set(isOn ? [...chosen].filter((each) => !places.includes(each)) : [...chosen, ...places]),
+    );
+  return (
+    <label class="class-check">
+      <input type="checkbox" checked={isOn} onChange={toggle} />
+      {label}
+    </label>
+  );
+}

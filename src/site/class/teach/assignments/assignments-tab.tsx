@@ -1,0 +1,296 @@
+import { signal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
+import type { Grade } from '../../../../class/grades/grade.ts';
+import { handInText, isOverdue, sourcesText } from '../../../../class/grades/grade-words.ts';
+import type { LearnerView } from '../../../../class/messages/server-messages.ts';
+import type { Assignment } from '../../../../class/work/work-schemas.ts';
+import { checksumOf } from '../../../../course/model/checksum.ts';
+import { fill } from '../../../../ui/translate.ts';
+import { siteAddress } from '../../../site-url.ts';
+import { Button, shortTimeText, TextToCopy, timeText } from '../../shared-views.tsx';
+import { Action } from '../requests.tsx';
+import { Search, SidePanel, searched, selection } from '../selection.tsx';
+import { teaching, type ViewProps } from '../teaching.ts';
+import { texts } from '../texts.ts';
+import { AssignmentCopy } from './assignment-copy.tsx';
+import { AssignmentForm } from './assignment-form.tsx';
+import { HandInImport } from './hand-in-import.tsx';
+import { HandInPanel } from './hand-in-panel.tsx';
+import { type AssignmentProps, downloadHandIns, recheckAll, recheckNews } from './hand-ins.ts';
+
+const chosen = signal('');
+
+/** One assignment at a time: a row for each learner, and the work of the selected one. */
+export function AssignmentsTab({ view }: ViewProps): VNode {
+  const { assignments } = view.room;
+  const assignment = assignments.find(({ id }) => id === chosen.value) ?? assignments.at(-1);
+  const mayEdit = !teaching.isAssistant;
+  return (
+    <>
+      <div class="teach-main">
+        <div class="class-actions">
+          {assignment && <Choice assignments={assignments} assignment={assignment} />}
+          {assignment?.isHidden &&
+            (mayEdit ? (
+              <Action
+                label={texts.releaseMarks}
+                sure={texts.releaseSure}
+                message={{
+                  type: 'assign',
+                  assignment: { ...assignment, isHidden: false },
+                  base: checksumOf(assignment),
+                }}
+              />
+            ) : (
+              <small>{texts.marksAreHidden}</small>
+            ))}
+          {assignment && mayEdit && (
+            <Button label={texts.edit} onClick={() => (selection.value = { form: 'edit' })} />
+          )}
+          {assignment && teaching.isOwner && (
+            <Button label={texts.copyTo} onClick={() => (selection.value = { form: 'copy' })} />
+          )}
+          {mayEdit && (
+            <Button
+              kind="primary"
+              label={texts.newAssignment}
+              onClick={() => (selection.value = { form: 'new' })}
+            />
+          )}
+        </div>
+        {assignment && <Terms assignment={assignment} />}
+        {assignment ? (
+          <Results view={view} assignment={assignment} />
+        ) : (
+          <p>{texts.noAssignments}</p>
+        )}
+      </div>
+      <Side view={view} assignment={assignment} />
+    </>
+  );
+}
+
+function Choice({
+  assignments,
+  assignment,
+}: {
+  readonly assignments: readonly Assignment[];
+  readonly assignment: Assignment;
+}): VNode {
+  return (
+    <select
+      class="teach-lesson"
+      aria-label={texts.assignmentsTab}
+      value={assignment.id}
+      onChange={(event) => (chosen.value = event.currentTarget.value)}
+    >
+      {assignments.map(({ id, title }) => (
+        <option key={id} value={id}>
+          {title}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function Terms({ assignment }: { readonly assignment: Assignment }): VNode | null {
+  const { dueAtMs, closesAtMs, latePercent: percent } = assignment;
+  const terms = [
+    dueAtMs !== null && fill(texts.due, { time: timeText(dueAtMs) }),
+    percent && fill(texts.penaltyTerm, { percent }),
+    closesAtMs && fill(texts.closes, { time: timeText(closesAtMs) }),
+  ].filter(Boolean);
+  return terms.length === 0 ? null : <small class="teach-terms">{terms.join(' · ')}</small>;
+}
+
+function show(id: string): void {
+  chosen.value = id;
+  selection.value = {};
+}
+
+function launchAddress({ view, assignment }: AssignmentProps): string {
+  return `${siteAddress()}/lti/launch?assignment=${view.room.launchKeys[assignment.id]}`;
+}
+
+function Side({
+  view,
+  assignment,
+}: ViewProps & { readonly assignment: Assignment | undefined }): VNode | null {
+  const { form, learner: selected } = selection.value;
+  const learner = view.learners.find(({ id }) => id === selected);
+  if (form === 'new')
+    return (
+      <SidePanel key="new" title={texts.newAssignment}>
+        <AssignmentForm assignment={undefined} onSaved={show} />
+      </SidePanel>
+    );
+  if (assignment === undefined) return null;
+  if (form === 'edit')
+    return (
+      <SidePanel key={assignment.id} title={assignment.title}>
+        <AssignmentForm assignment={assignment} onSaved={show} />
+        <TextToCopy label={texts.launchAddress} text={launchAddress({ view, assignment })} />
+      </SidePanel>
+    );
+  if (form === 'copy')
+    return (
+      <SidePanel key={`copy ${assignment.id}`} title={assignment.title}>
+        <AssignmentCopy assignment={assignment} />
+      </SidePanel>
+    );
+  if (learner !== undefined)
+    return (
+      <HandInPanel
+        key={learner.id + assignment.id}
+        view={view}
+        assignment={assignment}
+        learner={learner}
+      />
+    );
+  if (teaching.isAssistant)
+    return (
+      <aside class="teach-side">
+        <small>{texts.chooseToMark}</small>
+      </aside>
+    );
+  return (
+    <aside class="teach-side" aria-label={texts.importHandIns}>
+      <HandInImport key={assignment.id} view={view} assignment={assignment} />
+    </aside>
+  );
+}
+
+function Tools({ view, assignment }: AssignmentProps): VNode {
+  const handedIn = view.learners.filter((each) => gradeIn(each, assignment)?.handIn);
+  const isNone = handedIn.length === 0;
+  return (
+    <div class="class-actions">
+      <Search />
+      <Action
+        label={texts.downloadHandIns}
+        disabled={isNone}
+        message={() => downloadHandIns(assignment, handedIn)}
+      />
+      <Action
+        label={texts.recheckAll}
+        disabled={isNone}
+        message={() => recheckAll(assignment, handedIn)}
+      />
+      <small role="status">
+        {recheckNews.value ||
+          fill(texts.handedInCount, { count: handedIn.length, all: view.learners.length })}
+      </small>
+    </div>
+  );
+}
+
+function Results({ view, assignment }: AssignmentProps): VNode {
+  const titles = [texts.learner, texts.points, texts.steps, texts.submitted];
+  const digestOf = (learner: LearnerView) => gradeIn(learner, assignment)?.handIn?.digest;
+  const alike = Map.groupBy(view.learners.filter(digestOf), digestOf);
+  return (
+    <section class="teach-card">
+      <Tools view={view} assignment={assignment} />
+      <div class="teach-scroll">
+        <table class="teach-results">
+          <thead>
+            <tr>
+              {titles.map((title) => (
+                <th key={title} scope="col">
+                  {title}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {searched(view.learners).map((each) => (
+              <tr
+                key={each.id}
+                aria-current={selection.value.learner === each.id}
+                onClick={() => (selection.value = { learner: each.id })}
+              >
+                <th scope="row">
+                  <button type="button">
+                    {each.name} <small>{each.number}</small>
+                  </button>
+                </th>
+                <GradeCells
+                  grade={gradeIn(each, assignment)}
+                  assignment={assignment}
+                  nowMs={view.nowMs}
+                  alike={alike.get(digestOf(each))?.length ?? 1}
+                />
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <small>{texts.recheckUse}</small>
+    </section>
+  );
+}
+
+function GradeCells({
+  grade,
+  assignment,
+  nowMs,
+  alike,
+}: {
+  /** The number of hand-ins with these programs, this one included. */
+  readonly alike: number;
+  readonly nowMs: number;
+  readonly grade: Grade | undefined;
+  readonly assignment: Assignment;
+}): VNode {
+  const {
+    points = 0,
+    earned = 0,
+    sources = [],
+    daysLate = 0,
+    isOverridden,
+    recheck,
+    extendedToMs,
+  } = grade ?? {};
+  return (
+    <>
+      <td>
+        <strong>{points}</strong> / {assignment.points}{' '}
+        {isOverridden && <small>{texts.overridden}</small>}{' '}
+        {points !== earned && <small>{fill(texts.stepsEarn, { points: earned })}</small>}{' '}
+        {grade?.handIn?.isAfterMark && <mark>{texts.needsRegrade}</mark>}
+        <Delivery grade={grade} />
+      </td>
+      <td>
+        {sources.filter(Boolean).length} / {assignment.steps.length}{' '}
+        <small data-trouble={sources.includes('refuted')}>{sourcesText(grade, texts)}</small>{' '}
+        {recheck && <mark>{recheck === 'waiting' ? texts.waitingMark : texts.uncheckedMark}</mark>}
+      </td>
+      <td>
+        <span data-trouble={isOverdue(assignment, grade, nowMs)}>
+          {handInText(assignment, grade, { labels: texts, nowMs, timeOf: shortTimeText })}
+        </span>
+        {0 < daysLate && (
+          <small data-trouble="true">{fill(texts.lateMark, { days: daysLate })}</small>
+        )}
+        {extendedToMs && (
+          <small>{fill(texts.extendedTo, { time: shortTimeText(extendedToMs) })}</small>
+        )}
+        {1 < alike && <small>{fill(texts.identical, { count: alike - 1 })}</small>}
+      </td>
+    </>
+  );
+}
+
+function Delivery({ grade }: { readonly grade: Grade | undefined }): VNode | null {
+  if (grade?.delivery === undefined) return null;
+  if (grade.delivery === 'failed')
+    return <mark>{fill(texts.deliveryFailed, { cause: grade.deliveryFailure })}</mark>;
+  if (grade.delivery === 'not-launched') return <mark>{texts.deliveryNotLaunched}</mark>;
+  const words = {
+    sent: texts.deliverySent,
+    waiting: texts.deliveryWaiting,
+    held: texts.deliveryHeld,
+  };
+  return <small>{words[grade.delivery]}</small>;
+}

@@ -1,0 +1,125 @@
+import type { HandInFiles } from '../../../../class/work/work-schemas.ts';
+import { type LabReader, runChecks } from '../../../../course/model/check.ts';
+import { currentStepId } from '../../../../course/model/former-steps.ts';
+import type { Check } from '../../../../course/model/lesson.ts';
+import { inTabProvider } from '../../../../lab/runtime/in-tab-provider.ts';
+import { textsIn } from '../../../i18n/course-texts.ts';
+import { lessonTexts } from '../../../i18n/lesson-texts.ts';
+import { stepTexts } from '../../../i18n/step-texts.ts';
+import { filesOfLesson } from '../../../lab/new-machines.ts';
+import { readerOf } from '../../../lab/steps/lab-reader.ts';
+import type { LessonData } from '../../../lessons/lesson-page.ts';
+import { listOf, placeOf } from '../../../work/file-list.ts';
+import { lessonsOf } from '../../work/collect-work.ts';
+import { isDrill } from '../../work/drill-work.ts';
+import {
+  judgePatiently,
+  judgeSteps,
+  type Program,
+  solutionOf,
+  type Trial,
+  type Verdict,
+} from '../../work/judge-steps.ts';
+import { texts } from '../texts.ts';
+
+interface Work {
+  readonly files: HandInFiles;
+  /** The assignment's steps that the learner has passed, as `<lesson>#<step>`. */
+  readonly assigned: readonly string[];
+  /** All steps that the learner has passed. */
+  readonly passed: readonly string[];
+}
+
+interface Recheck {
+  readonly results: (Verdict & { readonly place: string })[];
+  /** The steps without a verdict, such as those whose program a later step has changed. */
+  readonly superseded: string[];
+}
+
+const timedOutExitCode = 124;
+/** A lab that cannot load Node or Streams fails just as a broken program does, so it is tested first. */
+const labTest = `echo "import 'brokerlab/streams'; let typed: true;" > /tmp/lab-test.ts && node /tmp/lab-test.ts`;
+
+/** Judges the steps that have a `program` check by the handed-in programs. Rejects if no isolated lab starts. */
+export async function recheck(
+  { files, assigned, passed }: Work,
+  fetchLesson: (id: string) => Promise<LessonData>,
+): Promise<Recheck> {
+  const outcome: Recheck = { results: [], superseded: [] };
+  for (const id of lessonsOf(assigned).filter((each) => !isDrill(each))) {
+    const lesson = await fetchLesson(id);
+    const stepOf = (place: string) =>
+      place.startsWith(`${id}#`)
+        ? currentStepId(place.slice(id.length + 1), lesson.lab.formerSteps)
+        : null;
+    const done = new Set([...assigned, ...passed].map(stepOf));
+    const steps = lesson.lab.steps.filter((step) => done.has(step.id));
+    const verdicts = await judgeSteps(steps, (checks, stepId) =>
+      judgePatiently(
+        () => runInFreshLab(lesson, { files: files[id] ?? {}, edits: [] }, checks),
+        () => runInFreshLab(lesson, solutionOf(lesson, stepId, checks), checks),
+      ),
+    );
+    for (const place of assigned) {
+      const step = steps.find((each) => each.id === stepOf(place));
+      const verdict = verdicts.get(step?.id ?? '');
+      const found = verdict?.passed ? '' : (verdict?.found.slice(0, 250) ?? '');
+      if (verdict) outcome.results.push({ place, passed: verdict.passed, found });
+      else if (step?.checks.some((check) => 'program' in check)) outcome.superseded.push(place);
+    }
+  }
+  return outcome;
+}
+
+/**
+ * The program runs on an opaque origin, without the class and without a network. It gets random input. What it should
+ * write stays in this page.
+ */
+async function runInFreshLab(
+  lesson: LessonData,
+  { files, edits }: Program,
+  checks: readonly Check[],
+): Promise<Trial> {
+  const { machines } = lesson.lab;
+  // A file elsewhere could replace one of the lab's own programs.
+  const own = Object.entries(listOf(files)).filter(([key]) => {
+    const { machine, path } = placeOf(key);
+    return machines.includes(machine) && path.startsWith('/home/learner/');
+  });
+  const lost = Promise.withResolvers<never>();
+  const sandbox = await inTabProvider.boot({
+    machines,
+    files: await filesOfLesson(lesson),
+    isConfined: true,
+    onFailure: (reason) => lost.reject(new Error(reason)),
+  });
+  const reader = readerOf({ sandbox, machinesStop: new AbortController().signal }, lesson);
+  const words = { ...textsIn(lessonTexts, lesson.lang), ...textsIn(stepTexts, lesson.lang) };
+  let hasTimedOut = false;
+  const exec: LabReader['exec'] = async (command, options) => {
+    const result = await reader.exec(command, options);
+    hasTimedOut ||= result.exitCode === timedOutExitCode;
+    return result;
+  };
+  const run = async () => {
+    const tested = await reader.exec(labTest, { machine: undefined, timeoutMs: 30_000 });
+    if (tested.exitCode !== 0) throw new Error(tested.stderr);
+    for (const [key, text] of own) {
+      const { machine, path } = placeOf(key);
+      await sandbox.files.write(machine, path, text);
+    }
+    for (const edit of edits) await exec(edit.run, { machine: edit.machine, timeoutMs: 10_000 });
+    return await runChecks(checks, { ...reader, words, exec });
+  };
+  try {
+    const { passed, found } = await Promise.race([run(), lost.promise]);
+    if (passed || !hasTimedOut) return { passed, found, hasTimedOut: false };
+    return { passed, found: texts.ranOutOfTime, hasTimedOut };
+  } catch (error) {
+    // Only a forged report is not JSON.
+    const passed = error instanceof SyntaxError ? false : null;
+    return { passed, found: String(error), hasTimedOut: false };
+  } finally {
+    await sandbox.dispose();
+  }
+}

@@ -1,0 +1,76 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { backupBytesMax } from '../../../class/work/work-limits.ts';
+import { fill } from '../../../ui/translate.ts';
+import { download } from '../../islands/download.ts';
+import { FileField } from '../shared-views.tsx';
+import { safeName } from '../work/file-names.ts';
+import { owning } from './owning.ts';
+import { Action, RequestForm } from './requests.tsx';
+import { teaching } from './teaching.ts';
+import { texts } from './texts.ts';
+
+export function BackUp({ title }: { readonly title: string }): VNode {
+  const save = async () => {
+    const text = await teaching.ask<string>({ type: 'back-up' });
+    download(`${safeName(`backup ${title} ${new Date().toLocaleDateString('sv')}`)}.json`, text);
+    return '';
+  };
+  return (
+    <p class="class-actions">
+      <Action label={texts.backUp} message={save} /> <small>{texts.backUpUse}</small>
+    </p>
+  );
+}
+
+interface Checked {
+  readonly text: string;
+  readonly title: string;
+  readonly summary: string;
+}
+
+/** The page checks the whole file first, so a damaged one does not even add an empty class. */
+async function check(file: File): Promise<Checked> {
+  const { readChosenFile } = await import('./read-file.ts');
+  const { readBackup } = await import('../../../class/work/backup-file.ts');
+  return await readChosenFile(file, backupBytesMax, (text) => {
+    const { title, learners, assignments } = readBackup(text);
+    const counts = { learners: learners.length, assignments: assignments.length };
+    return { text, title, summary: `${title} ${fill(texts.backupHolds, counts)}` };
+  });
+}
+
+/** Returns the request, or '' if the owner takes it back. */
+function restore({ text, title }: Checked): '' | (() => Promise<string>) {
+  const isHere = Object.values(owning.classes.value).some(
+    (each) => each.title === title && 0 < each.learnerCount && !each.isArchived,
+  );
+  if (isHere && !confirm(texts.restoreAgainSure)) return '';
+  const copy = fill(texts.restoredTitle, {
+    title: title.slice(0, 50),
+    day: new Date().toLocaleDateString('sv'),
+  });
+  const renaming = isHere ? [{ type: 'name-class', title: copy } as const] : [];
+  return () => owning.add({ type: 'restore-backup', text }, ...renaming);
+}
+
+export function Restore(): VNode {
+  const [backup, setBackup] = useState<Checked | string>('');
+  const choose = ([file]: readonly File[]) =>
+    file && check(file).then(setBackup, (error: Error) => setBackup(error.message));
+  return (
+    <>
+      <h2>{texts.restoreClass}</h2>
+      <FileField label={texts.backupFile} onFiles={choose} />
+      {typeof backup === 'string' ? (
+        <p role="alert" data-trouble="true">
+          {backup}
+        </p>
+      ) : (
+        <RequestForm label={texts.restoreAsNew} read={() => restore(backup)}>
+          <p>{backup.summary}</p>
+        </RequestForm>
+      )}
+    </>
+  );
+}

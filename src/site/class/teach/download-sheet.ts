@@ -1,0 +1,23 @@
+import type { GradeRows } from '../../../class/grades/gradebook.ts';
+import { download } from '../../islands/download.ts';
+import { safeName } from '../work/file-names.ts';
+import { teaching } from './teaching.ts';
+import { texts } from './texts.ts';
+
+export async function downloadSheet(
+  name: string,
+  format: 'xlsx' | 'csv',
+  rows: GradeRows,
+): Promise<void> {
+  try {
+    const { gradebookCsv, gradebookXlsx } = await import(
+      '../../../class/grades/gradebook-files.ts'
+    );
+    download(
+      `${safeName(`${name} ${teaching.view.value?.room.title ?? ''}`)}.${format}`,
+      format === 'csv' ? gradebookCsv(rows) : await gradebookXlsx(rows, name),
+    );
+  } catch {
+    teaching.notice.value = texts.notDownloaded;
+  }
+}

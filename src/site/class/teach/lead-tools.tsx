@@ -1,0 +1,249 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { ClassLesson } from '../../../class/grades/current-steps.ts';
+import type { InstructorMessage, Lead } from '../../../class/messages/client-messages.ts';
+import type { LearnerView } from '../../../class/messages/server-messages.ts';
+import { fill } from '../../../ui/translate.ts';
+import { PollResults } from '../board.tsx';
+import { lessons } from '../lesson-index.ts';
+import type { Fields } from '../shared-views.tsx';
+import { Action, linesOf, RequestForm } from './requests.tsx';
+import type { Tool } from './selection.tsx';
+import { teaching, type ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+interface ToolProps extends ViewProps {
+  readonly tool: Tool;
+  readonly lesson: ClassLesson | undefined;
+}
+
+/** A form that changes every learner's page. Only one instructor at a time may send it. */
+export function LeadTool({ view, tool, lesson }: ToolProps): VNode {
+  const forms: Record<Tool, VNode> = {
+    announce: <AnnounceForm view={view} />,
+    poll: <PollForm view={view} />,
+    timer: <TimerForm view={view} />,
+    hint: <HintForm learner={null} recipients={view.learners} />,
+    lead: <LeadForm view={view} lesson={lesson} />,
+  };
+  return (
+    <>
+      <Driver view={view} />
+      {forms[tool]}
+    </>
+  );
+}
+
+function Driver({ view: { room } }: ViewProps): VNode | null {
+  const driver = room.instructors.find(({ seat }) => seat === room.driver);
+  if (driver === undefined)
+    return (
+      <p>
+        {texts.nobodyLeads}{' '}
+        <Action label={texts.takeOver} message={{ type: 'drive', seat: teaching.seat }} />
+      </p>
+    );
+  if (driver.seat !== teaching.seat)
+    return (
+      <p>
+        {fill(texts.leads, { name: driver.name })}{' '}
+        {driver.isAssistant && !teaching.isAssistant && (
+          <Action label={texts.takeOver} message={{ type: 'drive', seat: teaching.seat }} />
+        )}
+      </p>
+    );
+  const others = room.instructors.filter((each) => each !== driver);
+  if (others.length === 0) return null;
+  return (
+    <p class="class-actions">
+      {texts.youLead}
+      {others.map(({ seat, name }) => (
+        <Action
+          key={seat}
+          label={`${texts.handOverTo} ${name}`}
+          message={{ type: 'drive', seat }}
+        />
+      ))}
+    </p>
+  );
+}
+
+function AnnounceForm({ view: { board } }: ViewProps): VNode {
+  return (
+    <RequestForm
+      label={texts.send}
+      done={texts.sent}
+      read={(field) => ({ type: 'announce', text: field('text') })}
+      actions={
+        board.announcement && (
+          <Action label={texts.withdraw} message={{ type: 'announce', text: '' }} />
+        )
+      }
+    >
+      <label>
+        {texts.message}
+        <textarea
+          name="text"
+          required
+          maxLength={500}
+          rows={3}
+          defaultValue={board.announcement ?? ''}
+        />
+      </label>
+    </RequestForm>
+  );
+}
+
+function readPoll(field: Fields): InstructorMessage | string {
+  const options = linesOf(field('options'));
+  if (options.length < 2 || 10 < options.length)
+    return fill(texts.optionCount, { count: options.length });
+  const line = options.findIndex((option) => 200 < option.length) + 1;
+  return 0 < line
+    ? fill(texts.lineTooLong, { line, max: 200 })
+    : { type: 'poll', question: field('question'), options };
+}
+
+function PollForm({ view }: ViewProps): VNode {
+  const { poll } = view.board;
+  return (
+    <>
+      <RequestForm
+        label={texts.startPoll}
+        done={texts.sent}
+        read={readPoll}
+        actions={poll?.isOpen && <Action label={texts.endPoll} message={{ type: 'end-poll' }} />}
+      >
+        <label>
+          {texts.poll}
+          <input name="question" required maxLength={500} />
+        </label>
+        <label>
+          {texts.options}
+          <textarea name="options" required rows={4} />
+        </label>
+      </RequestForm>
+      {poll && (
+        <>
+          <strong>{poll.question}</strong>
+          <PollResults poll={poll} texts={texts} />
+        </>
+      )}
+    </>
+  );
+}
+
+function TimerForm({ view }: ViewProps): VNode {
+  return (
+    <RequestForm
+      label={texts.startTimer}
+      done={texts.sent}
+      read={(field) => ({ type: 'timer', seconds: Math.round(Number(field('minutes')) * 60) })}
+      actions={
+        view.board.timer && (
+          <Action label={texts.endTimer} message={{ type: 'timer', seconds: null }} />
+        )
+      }
+    >
+      <label>
+        {texts.timer}
+        <input
+          name="minutes"
+          type="number"
+          min={0.5}
+          max={1440}
+          step={0.5}
+          defaultValue="5"
+          required
+        />
+      </label>
+    </RequestForm>
+  );
+}
+
+function LeadForm({ view, lesson: shown }: Omit<ToolProps, 'tool'>): VNode {
+  const [place, setPlace] = useState(`${shown?.id}#${shown?.steps[0]?.id}`);
+  const [lesson = '', step = null] = place.split('#');
+  return (
+    <RequestForm
+      label={texts.show}
+      done={texts.sent}
+      read={(field) => ({
+        type: 'lead',
+        lead: { mode: field('mode') as Lead['mode'], lesson, step },
+      })}
+      actions={
+        view.board.lead && <Action label={texts.endLead} message={{ type: 'lead', lead: null }} />
+      }
+    >
+      <label>
+        {texts.step}
+        <select name="step" value={place} onInput={(event) => setPlace(event.currentTarget.value)}>
+          {lessons.map(({ id, title, steps }) => (
+            <optgroup key={id} label={title}>
+              {steps.map((each) => (
+                <option key={each.id} value={`${id}#${each.id}`}>
+                  {each.title}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+        </select>
+      </label>
+      <label>
+        {texts.mode}
+        <select name="mode">
+          <option value="suggest">{texts.suggest}</option>
+          <option value="follow">{texts.follow}</option>
+          <option value="lock">{texts.keep}</option>
+        </select>
+      </label>
+    </RequestForm>
+  );
+}
+
+interface HintProps {
+  /** Null: everybody. */
+  readonly learner: string | null;
+  readonly recipients: readonly LearnerView[];
+}
+
+export function HintForm({ learner, recipients }: HintProps): VNode {
+  const hints = recipients.flatMap(({ hint }) => hint ?? []);
+  const last = hints.at(-1);
+  const count = (answer: boolean | null) =>
+    hints.filter(({ id, isAccepted }) => id === last?.id && isAccepted === answer).length;
+  return (
+    <>
+      <RequestForm
+        label={texts.sendHint}
+        done={texts.sent}
+        read={(field) => ({
+          type: 'hint',
+          learner,
+          text: field('text'),
+          command: field('command') || null,
+        })}
+      >
+        <label>
+          {texts.hint}
+          <input name="text" required maxLength={500} />
+        </label>
+        <label>
+          {texts.hintCommand}
+          <input name="command" maxLength={500} spellcheck={false} />
+        </label>
+      </RequestForm>
+      {last && (
+        <small>
+          {last.text}:{' '}
+          {fill(texts.hintResult, {
+            accepted: count(true),
+            declined: count(false),
+            open: count(null),
+          })}
+        </small>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,96 @@
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { ClassLesson } from '../../../class/grades/current-steps.ts';
+import { sourceOf } from '../../../class/grades/gradebook.ts';
+import type { LearnerView } from '../../../class/messages/server-messages.ts';
+import { progressIn } from '../../../class/room/room-progress.ts';
+import { fill } from '../../../ui/translate.ts';
+import { lessons } from '../lesson-index.ts';
+import { minutesAtStep, needOf } from './needs.ts';
+import { areNamesHidden, nameOf, selection } from './selection.tsx';
+import type { ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+interface GridProps extends ViewProps {
+  readonly lesson: ClassLesson;
+  readonly shown: readonly LearnerView[];
+}
+
+interface RowProps {
+  readonly learner: LearnerView;
+  readonly lesson: ClassLesson;
+  readonly nowMs: number;
+}
+
+/** A row for each learner, and a cell for each step of one lesson. */
+export function LearnerGrid({ view, lesson, shown }: GridProps): VNode {
+  const progress = progressIn(lesson, view.learners);
+  return (
+    <table class="teach-grid">
+      <thead>
+        <tr>
+          <th scope="col">{texts.learner}</th>
+          {lesson.steps.map(({ id, title }, at) => (
+            <th scope="col" key={id} title={title}>
+              {at + 1} <span>{title}</span>
+              <small>{fill(texts.passedCount, { count: progress[at]?.passed })}</small>
+            </th>
+          ))}
+          <th scope="col">{texts.state}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {shown.map((learner) => (
+          <LearnerRow key={learner.id} learner={learner} lesson={lesson} nowMs={view.nowMs} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function LearnerRow({ learner, lesson, nowMs }: RowProps): VNode {
+  const need = needOf(learner, nowMs);
+  const minutes = minutesAtStep(learner, nowMs);
+  const cells = useMemo(
+    () => lesson.steps.map(({ id }) => stepCell(learner, `${lesson.id}#${id}`, minutes)),
+    [learner, lesson, minutes],
+  );
+  const title = lessons.find(({ id }) => id === learner.lesson)?.title ?? texts.atStart;
+  const place = learner.lesson === lesson.id ? texts.working : title;
+  const state = learner.isOnline ? place : texts.offline;
+  return (
+    <tr
+      data-learner={learner.id}
+      data-need={need}
+      aria-current={selection.value.learner === learner.id}
+      onClick={() => (selection.value = { learner: learner.id })}
+    >
+      <th scope="row">
+        <button type="button">
+          {nameOf(learner)} {!areNamesHidden.value && <small>{learner.number}</small>}
+        </button>
+      </th>
+      {cells}
+      <td data-trouble={need !== undefined}>{need === undefined ? state : texts[need]}</td>
+    </tr>
+  );
+}
+
+function stepCell(learner: LearnerView, place: string, minutes: number): VNode {
+  const cell = (kind: string, mark: string, label: string) => (
+    <td key={place}>
+      <span class="teach-cell" data-kind={kind} role="img" aria-label={label} title={label}>
+        {mark}
+      </span>
+    </td>
+  );
+  const { failure, lesson, step, isOnline } = learner;
+  const source = sourceOf(learner, place);
+  if (source !== undefined)
+    return cell(source, { verified: '✓✓', reported: '✓', helped: '▷' }[source], texts[source]);
+  if (failure && `${failure.lesson}#${failure.step}` === place)
+    return cell('failed', `✕ ${failure.count}`, fill(texts.failedTimes, { count: failure.count }));
+  if (isOnline && `${lesson}#${step}` === place)
+    return cell('here', fill(texts.minutes, { minutes }), texts.here);
+  return cell('ahead', '', texts.notPassed);
+}

@@ -1,0 +1,102 @@
+import type { VNode } from 'preact';
+import type { LearnerView } from '../../../class/messages/server-messages.ts';
+import { fill } from '../../../ui/translate.ts';
+import { stepTitle } from '../lesson-index.ts';
+import { Button, ScreenView } from '../shared-views.tsx';
+import { HintForm } from './lead-tools.tsx';
+import { helpQueue } from './needs.ts';
+import { Action, RequestForm } from './requests.tsx';
+import { nameOf, SidePanel, selection } from './selection.tsx';
+import { teaching, type ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+export interface LearnerProps extends ViewProps {
+  readonly learner: LearnerView;
+}
+
+/** One learner's question, failing check and screen, and the reply. */
+export function LearnerPanel({ view, learner }: LearnerProps): VNode {
+  const { id, question, failure } = learner;
+  const queue = helpQueue(view);
+  const next = queue[(queue.indexOf(learner) + 1) % queue.length] ?? learner;
+  return (
+    <SidePanel title={nameOf(learner)}>
+      {question && (
+        <>
+          <blockquote>{question.text}</blockquote>
+          <p class="class-actions">
+            <Action label={texts.markAnswered} message={{ type: 'resolve', learner: id }} />
+            {question.claimedBy === null ? (
+              <Action label={texts.claim} message={{ type: 'claim', learner: id }} />
+            ) : (
+              fill(texts.claimedBy, { name: question.claimedBy })
+            )}
+          </p>
+        </>
+      )}
+      <p>
+        <strong>{stepTitle(failure ?? learner)}</strong>{' '}
+        {failure && <mark>{fill(texts.failedTimes, { count: failure.count })}</mark>}
+      </p>
+      {failure && (
+        <dl class="teach-verdict">
+          {failure.expected && (
+            <>
+              <dt>{texts.expected}</dt>
+              <dd>{failure.expected.replaceAll('`', '')}</dd>
+            </>
+          )}
+          <dt>{texts.found}</dt>
+          <dd>{failure.found}</dd>
+        </dl>
+      )}
+      <WatchedScreen view={view} learner={learner} />
+      <HintForm learner={id} recipients={[learner]} />
+      {next !== learner && (
+        <Button
+          kind="quiet"
+          label={texts.nextLearner}
+          onClick={() => (selection.value = { learner: next.id })}
+        />
+      )}
+    </SidePanel>
+  );
+}
+
+function WatchedScreen({ view, learner }: LearnerProps): VNode {
+  const { id, name, isKeyboardShared, isOnline } = learner;
+  const screen = teaching.screens.value[id];
+  if (screen === undefined) {
+    if (!isOnline) return <small>{texts.offline}</small>;
+    return (
+      <RequestForm
+        label={texts.watch}
+        done={fill(texts.askedToWatch, { name: nameOf(learner) })}
+        read={() => ({ type: 'watch', learner: id })}
+      />
+    );
+  }
+  const isShown = view.board.shown === name;
+  const type = (data: string) => teaching.connection.send({ type: 'type', learner: id, data });
+  const stop = async () => {
+    await teaching.request({ type: 'unwatch', learner: id });
+    teaching.setScreen(id, undefined);
+  };
+  return (
+    <section class="class-stack" aria-label={fill(texts.screenOf, { name: nameOf(learner) })}>
+      <p class="class-actions">
+        {isKeyboardShared ? (
+          texts.hasKeyboard
+        ) : (
+          <Action label={texts.askKeyboard} message={{ type: 'ask-keyboard', learner: id }} />
+        )}
+        <Action
+          label={isShown ? texts.endShow : texts.showToClass}
+          message={{ type: 'show', learner: isShown ? null : id }}
+        />
+        <Button label={texts.stopWatching} onClick={stop} />
+      </p>
+      <ScreenView screen={screen} texts={texts} onKeys={isKeyboardShared ? type : undefined} />
+    </section>
+  );
+}

@@ -1,0 +1,171 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { ClassLesson } from '../../../class/grades/current-steps.ts';
+import { commonLesson, progressIn } from '../../../class/room/room-progress.ts';
+import { fill } from '../../../ui/translate.ts';
+import { lessons, stepTitle } from '../lesson-index.ts';
+import { Button } from '../shared-views.tsx';
+import { LeadTool } from './lead-tools.tsx';
+import { LearnerGrid } from './learner-grid.tsx';
+import { LearnerPanel } from './learner-panel.tsx';
+import { helpQueue, needOf } from './needs.ts';
+import {
+  areNamesHidden,
+  nameOf,
+  Search,
+  SidePanel,
+  searched,
+  selection,
+  type Tool,
+} from './selection.tsx';
+import type { ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+const tools: Readonly<Record<Tool, string>> = {
+  announce: texts.announceTool,
+  poll: texts.pollTool,
+  timer: texts.timerTool,
+  hint: texts.hintTool,
+  lead: texts.lead,
+};
+const cardsMax = 3;
+
+/** The class during a lesson. */
+export function LiveTab({ view }: ViewProps): VNode {
+  const [chosen, choose] = useState('');
+  const online = view.learners.filter(({ isOnline }) => isOnline);
+  const commonId = commonLesson(online) ?? commonLesson(view.learners);
+  const common = lessons.find(({ id }) => id === commonId) ?? lessons[0];
+  const lesson = lessons.find(({ id }) => id === chosen) ?? common;
+  const { tool, learner: selected } = selection.value;
+  const learner = view.learners.find(({ id }) => id === selected);
+  return (
+    <>
+      <div class="teach-main">
+        <div class="class-actions">
+          <select
+            class="teach-lesson"
+            aria-label={texts.lesson}
+            value={chosen}
+            onChange={(event) => choose(event.currentTarget.value)}
+          >
+            <option value="">{fill(texts.commonLesson, { title: common?.title })}</option>
+            {lessons.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {title}
+              </option>
+            ))}
+          </select>
+          {(Object.keys(tools) as Tool[]).map((each) => (
+            <Button
+              key={each}
+              label={tools[each]}
+              isPressed={tool === each}
+              onClick={() => (selection.value = { tool: each })}
+            />
+          ))}
+        </div>
+        <HelpCards view={view} />
+        {lesson && <LearnerList view={view} lesson={lesson} />}
+      </div>
+      {learner && <LearnerPanel key={learner.id} view={view} learner={learner} />}
+      {tool && (
+        <SidePanel key={tool} title={tools[tool]}>
+          <LeadTool view={view} tool={tool} lesson={lesson} />
+        </SidePanel>
+      )}
+      {!learner && !tool && <Overview view={view} lesson={lesson} />}
+    </>
+  );
+}
+
+function HelpCards({ view }: ViewProps): VNode {
+  const queue = helpQueue(view);
+  return (
+    <section class="teach-help" aria-label={texts.needHelp}>
+      {queue.length === 0 && <p>{texts.nobodyStuck}</p>}
+      {queue.slice(0, cardsMax).map((learner) => (
+        <button
+          type="button"
+          key={learner.id}
+          aria-pressed={selection.value.learner === learner.id}
+          onClick={() => (selection.value = { learner: learner.id })}
+        >
+          <span>
+            <strong>{nameOf(learner)}</strong>{' '}
+            <mark>{texts[needOf(learner, view.nowMs) ?? 'asks']}</mark>
+          </span>
+          <span>{learner.question?.text ?? stepTitle(learner.failure ?? learner)}</span>
+        </button>
+      ))}
+    </section>
+  );
+}
+
+function LearnerList({ view, lesson }: ViewProps & { readonly lesson: ClassLesson }): VNode {
+  const { learners } = view;
+  const groups = {
+    all: learners,
+    needHelp: helpQueue(view),
+    online: learners.filter(({ isOnline }) => isOnline),
+    offline: learners.filter(({ isOnline }) => !isOnline),
+  };
+  const [group, setGroup] = useState<keyof typeof groups>('all');
+  const shown = searched(groups[group]);
+  return (
+    <section class="teach-card">
+      <div class="class-actions">
+        <Search />
+        {(Object.keys(groups) as (typeof group)[]).map((each) => (
+          <Button
+            key={each}
+            kind="quiet"
+            label={`${texts[each]} ${groups[each].length}`}
+            isPressed={group === each}
+            onClick={() => setGroup(each)}
+          />
+        ))}
+        <Button
+          kind="quiet"
+          label={texts.hideNames}
+          isPressed={areNamesHidden.value}
+          onClick={() => (areNamesHidden.value = !areNamesHidden.value)}
+        />
+      </div>
+      <div class="teach-scroll">
+        <LearnerGrid view={view} lesson={lesson} shown={shown} />
+        {shown.length === 0 && <p>{learners.length === 0 ? texts.nobodyYet : texts.nobodyFound}</p>}
+      </div>
+      <small>
+        ✓✓ {texts.verified} · ✓ {texts.reported} · ▷ {texts.helped} · ✕ {texts.failedChecks}
+      </small>
+    </section>
+  );
+}
+
+/** The side panel while nothing is selected: the steps with which the class has trouble. */
+function Overview({
+  view,
+  lesson,
+}: ViewProps & { readonly lesson: ClassLesson | undefined }): VNode {
+  const steps = lesson === undefined ? [] : progressIn(lesson, view.learners);
+  return (
+    <aside class="teach-side" aria-label={texts.room}>
+      <h2>{texts.room}</h2>
+      <small>{texts.selectLearner}</small>
+      {steps.map(({ step, passed, failed, found }, at) => (
+        <div key={step} class="teach-step">
+          <strong>
+            {at + 1} {lesson?.steps[at]?.title}
+          </strong>
+          <small>{fill(texts.stepState, { passed, failed, count: view.learners.length })}</small>
+          {found.map((text) => (
+            <code key={text}>
+              {texts.found}: {text}
+            </code>
+          ))}
+        </div>
+      ))}
+    </aside>
+  );
+}

@@ -1,0 +1,28 @@
+import type { LearnerView } from '../../../class/messages/server-messages.ts';
+import type { ClassView } from './teaching.ts';
+
+/** The most urgent first. */
+const needs = ['asks', 'fails', 'stalls'] as const;
+const stalledMinutes = 10;
+
+export function minutesAtStep({ atStepSinceMs }: LearnerView, nowMs: number): number {
+  return Math.max(0, Math.floor((nowMs - atStepSinceMs) / 60_000));
+}
+
+/** Returns why a learner needs help. Undefined if the learner needs none. */
+export function needOf(learner: LearnerView, nowMs: number): (typeof needs)[number] | undefined {
+  const { question, isOnline, failure, lesson, step, passed } = learner;
+  if (question !== null) return 'asks';
+  if (!isOnline) return undefined;
+  if (1 < (failure?.count ?? 0)) return 'fails';
+  const isWorking = step !== null && !passed.includes(`${lesson}#${step}`);
+  return isWorking && stalledMinutes <= minutesAtStep(learner, nowMs) ? 'stalls' : undefined;
+}
+
+/** Returns the learners who need help: by urgency, then by how long they have waited. */
+export function helpQueue({ learners, nowMs }: ClassView): readonly LearnerView[] {
+  const since = ({ question, atStepSinceMs }: LearnerView) => question?.askedAtMs ?? atStepSinceMs;
+  return needs.flatMap((need) =>
+    learners.filter((each) => needOf(each, nowMs) === need).sort((a, b) => since(a) - since(b)),
+  );
+}

@@ -1,0 +1,100 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { InstructorMessage } from '../../../class/messages/client-messages.ts';
+import { type Fields, submitted } from '../shared-views.tsx';
+import { teaching } from './teaching.ts';
+import { texts } from './texts.ts';
+
+/** Requests to the open class, or a function that resolves with '' or with the cause of its failure. It may also reject with an Error that has the cause. */
+type Work = InstructorMessage | readonly InstructorMessage[] | (() => Promise<string>);
+
+function perform(work: Work): Promise<string> {
+  return typeof work === 'function'
+    ? work().catch((error: Error) => error.message)
+    : teaching.requestAll([work].flat());
+}
+
+interface ActionProps {
+  readonly label: string;
+  readonly message: Work;
+  /** A question that the instructor has to confirm first. */
+  readonly sure?: string;
+  readonly disabled?: boolean;
+}
+
+/** A button that asks the server for a change. A refusal appears as the page's notice. */
+export function Action({ label, message, sure, disabled }: ActionProps): VNode {
+  const [isBusy, setBusy] = useState(false);
+  const run = async () => {
+    if (isBusy || (sure !== undefined && !confirm(sure))) return;
+    setBusy(true);
+    teaching.notice.value = await perform(message);
+    setBusy(false);
+  };
+  return (
+    <button
+      type="button"
+      disabled={disabled}
+      aria-disabled={isBusy}
+      aria-busy={isBusy}
+      onClick={() => void run()}
+    >
+      {label}
+    </button>
+  );
+}
+
+interface FormProps {
+  /** The button's text. Undefined hides the button, for a form with nothing to send. */
+  readonly label: string | undefined;
+  /** The text for a stored change. The default is "Saved". */
+  readonly done?: string;
+  /** Further buttons. */
+  readonly actions?: ComponentChildren;
+  readonly children?: ComponentChildren;
+  /** Returns the request, or says what is wrong with the input. */
+  read(field: Fields): Work | string;
+}
+
+/** A form that reports success only after the server has stored the change. It always keeps its input. */
+export function RequestForm({
+  label,
+  done = texts.saved,
+  actions,
+  children,
+  read,
+}: FormProps): VNode {
+  const [news, setNews] = useState('');
+  const send = async (field: Fields) => {
+    if (news === texts.wait) return;
+    const message = read(field);
+    if (typeof message === 'string') return setNews(message);
+    setNews(texts.wait);
+    setNews((await perform(message)) || done);
+  };
+  return (
+    <form
+      class="class-stack"
+      autocomplete="off"
+      onSubmit={(event) => void send(submitted(event))}
+      onInput={() => setNews('')}
+    >
+      {children}
+      <p class="class-actions">
+        {label !== undefined && (
+          <button type="submit" class="primary">
+            {label}
+          </button>
+        )}
+        {actions}
+        <span role="status" data-trouble={news !== done && news !== texts.wait}>
+          {news}
+        </span>
+      </p>
+    </form>
+  );
+}
+
+export function linesOf(text: string): string[] {
+  return text.split('\n').flatMap((line) => line.trim() || []);
+}

@@ -1,0 +1,216 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { InstructorMessage, Person } from '../../../class/messages/client-messages.ts';
+import { nameKey } from '../../../class/people/display-name.ts';
+import { matchRoster } from '../../../class/people/match-roster.ts';
+import { type Doubt, isAbsent, problemOf, type Roster } from '../../../class/roster/read-roster.ts';
+import { fill } from '../../../ui/translate.ts';
+import { RequestForm } from './requests.tsx';
+import { teaching, type ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+/** Keeps a message below the server's limit of 64 KiB. */
+const peoplePerRequest = 100;
+
+interface EnrolmentProps extends ViewProps {
+  readonly roster: Roster;
+  onImported(count: number): void;
+}
+
+/** The people of a roster, before they are added. Each can be left out, and a doubtful row can be corrected. */
+export function Enrolment({ view, roster, onImported }: EnrolmentProps): VNode {
+  const [unticked, setUnticked] = useState<ReadonlySet<Person>>(
+    () => new Set(roster.people.filter((each) => isAbsent(roster.statuses.get(each)))),
+  );
+  const [corrections, setCorrections] = useState<Readonly<Record<number, Person | undefined>>>({});
+  const people = roster.people.filter((each) => !unticked.has(each));
+  const isTaken = roster.doubts.map((_, at) => {
+    const person = corrections[at];
+    return person !== undefined && !problemOf(person, people) && 0 < people.push(person);
+  });
+  const toggle = (person: Person) => {
+    const next = new Set(unticked);
+    if (!next.delete(person)) next.add(person);
+    setUnticked(next);
+  };
+  const send = async () => {
+    const failure = await teaching.requestAll(requestsFor(people));
+    if (failure === '') onImported(people.length);
+    return failure;
+  };
+  return (
+    <RequestForm
+      label={fill(texts.addPeople, { count: people.length })}
+      actions={<small>{texts.importLocks}</small>}
+      read={() => (people.length === 0 ? texts.noPeople : send)}
+    >
+      {roster.doubts.map((doubt, at) => (
+        <DoubtfulRow
+          key={at}
+          doubt={doubt}
+          status={roster.statuses.get(doubt.person)}
+          isTaken={isTaken[at] === true}
+          onChange={(person) => setCorrections({ ...corrections, [at]: person })}
+        />
+      ))}
+      <LeftOut roster={roster} unticked={unticked} />
+      <Missing
+        view={view}
+        listed={[
+          ...roster.people,
+          ...roster.doubts.map(({ person }, at) => corrections[at] ?? person),
+        ]}
+      />
+      <People view={view} roster={roster} unticked={unticked} onToggle={toggle} />
+    </RequestForm>
+  );
+}
+
+interface PreviewProps {
+  readonly roster: Roster;
+  readonly unticked: ReadonlySet<Person>;
+}
+
+function LeftOut({ roster: { statuses, duplicates, skipped }, unticked }: PreviewProps): VNode {
+  const absent = [...unticked].filter((each) => isAbsent(statuses.get(each)));
+  const names = absent.map((each) => `${each.name} (${statuses.get(each)})`).join(', ');
+  const rows = duplicates.map(({ row, person }) => fill(texts.duplicateRow, { row, ...person }));
+  return (
+    <div class="teach-left-out">
+      {0 < absent.length && <p data-trouble="true">{fill(texts.absentPeople, { names })}</p>}
+      {0 < rows.length && <p>{fill(texts.duplicates, { rows: rows.join(', ') })}</p>}
+      {0 < skipped.length && <small>{fill(texts.skipped, { rows: skipped.join(' / ') })}</small>}
+    </div>
+  );
+}
+
+function People({
+  view,
+  roster: { people, statuses },
+  unticked,
+  onToggle,
+}: ViewProps & PreviewProps & { onToggle(person: Person): void }): VNode {
+  const removed = view.room.removed.map((each) => ({ ...each, isEnrolled: true, isRemoved: true }));
+  const known = matchRoster(people, [...view.learners, ...removed]);
+  const notes = people.map(({ name }, at) => {
+    const learner = known[at];
+    if (learner === undefined) return texts.newPerson;
+    if ('isRemoved' in learner) return texts.removed;
+    return learner.name === name ? texts.known : fill(texts.knownAs, { name: learner.name });
+  });
+  const hasStatus = 0 < statuses.size;
+  return (
+    <div class="teach-scroll">
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{texts.number}</th>
+            <th scope="col">{texts.name}</th>
+            {hasStatus && <th scope="col">{texts.rosterStatus}</th>}
+            <th scope="col">{texts.inThisClass}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {people.map((person, at) => (
+            <tr key={at}>
+              <td>
+                <label class="class-check">
+                  <input
+                    type="checkbox"
+                    aria-label={person.name}
+                    checked={!unticked.has(person)}
+                    onChange={() => onToggle(person)}
+                  />
+                  {person.id}
+                </label>
+              </td>
+              <td>{person.name}</td>
+              {hasStatus && (
+                <td data-trouble={isAbsent(statuses.get(person))}>{statuses.get(person)}</td>
+              )}
+              <td>{unticked.has(person) && !known[at] ? texts.leftOut : notes[at]}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+interface DoubtProps {
+  readonly doubt: Doubt;
+  readonly status: string | undefined;
+  readonly isTaken: boolean;
+  /** Undefined skips the row. */
+  onChange(person: Person | undefined): void;
+}
+
+/** The row is skipped until the instructor corrects or ticks it. */
+function DoubtfulRow({
+  doubt: { person: first, error },
+  status,
+  isTaken,
+  onChange,
+}: DoubtProps): VNode {
+  const [person, setPerson] = useState(first);
+  const change = (part: Partial<Person>) => {
+    const next = { ...person, ...part };
+    setPerson(next);
+    onChange({ id: next.id.trim(), name: next.name.trim() });
+  };
+  return (
+    <fieldset class="teach-question class-stack">
+      <legend>{fill(texts[error.problem], { ...error.values })}</legend>
+      <div class="teach-pair">
+        <input
+          aria-label={texts.number}
+          placeholder={texts.number}
+          value={person.id}
+          onInput={(event) => change({ id: event.currentTarget.value })}
+        />
+        <input
+          aria-label={texts.name}
+          placeholder={texts.name}
+          value={person.name}
+          onInput={(event) => change({ name: event.currentTarget.value })}
+        />
+      </div>
+      <label class="class-check">
+        <input
+          type="checkbox"
+          checked={isTaken}
+          onChange={() => (isTaken ? onChange(undefined) : change({}))}
+        />
+        {texts.takeRow} {status && <small data-trouble={isAbsent(status)}>{status}</small>}
+      </label>
+    </fieldset>
+  );
+}
+
+/** Names the learners from earlier rosters whom this one lacks. The import removes none of them. */
+function Missing({
+  view,
+  listed,
+}: ViewProps & { readonly listed: readonly Person[] }): VNode | null {
+  const found = new Set(matchRoster(listed, view.learners));
+  const missing = view.learners.filter((each) => each.isEnrolled && !found.has(each));
+  if (missing.length === 0) return null;
+  return (
+    <details open={missing.length <= 10}>
+      <summary data-trouble="true">
+        {fill(texts.missingFromRoster, { count: missing.length })}
+      </summary>
+      {missing.map(({ number, name }) => `${number} ${name}`.trim()).join(' · ')}
+    </details>
+  );
+}
+
+/** Namesakes without numbers stay in one request. In a later one, the server would take them for a repeat. */
+function requestsFor(people: readonly Person[]): readonly InstructorMessage[] {
+  const keys = people.map(({ id, name }) => id || nameKey(name));
+  const batches = keys.map((key) => Math.floor(keys.indexOf(key) / peoplePerRequest));
+  return [...new Set(batches)].map((batch) => ({
+    type: 'enrol',
+    people: people.filter((_, at) => batches[at] === batch),
+  }));
+}

@@ -1,0 +1,199 @@
+import type { VNode } from 'preact';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import type { Row } from '../../../class/roster/headers.ts';
+import type { Layout } from '../../../class/roster/layout.ts';
+import { type RosterChoice, readRoster } from '../../../class/roster/read-roster.ts';
+import { RosterError } from '../../../class/roster/roster-error.ts';
+import type { Sheet } from '../../../class/roster/sheets.ts';
+import { fill } from '../../../ui/translate.ts';
+import { Enrolment } from './roster-enrolment.tsx';
+import type { ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+function problemOf(error: unknown): string {
+  return error instanceof RosterError
+    ? fill(texts[error.problem], { ...error.values })
+    : texts.unreadable;
+}
+
+/** Reads a file or pasted cells, and shows the people before it adds them. */
+export function RosterImport({ view }: ViewProps): VNode {
+  const [input, setInput] = useState<{ key: number; sheets: readonly Sheet[] } | string>('');
+  const [news, setNews] = useState('');
+  const sources = useRef<HTMLFormElement>(null);
+  // A preview's ticks belong to the people of one reading, even if the text is the same.
+  const readings = useRef(0);
+  const finish = (count: number) => {
+    sources.current?.reset();
+    sources.current?.querySelector('input')?.focus();
+    setInput('');
+    setNews(fill(texts.rosterImported, { count }));
+  };
+  const read = async (source: File | string = '') => {
+    setNews('');
+    if (source === '') return setInput('');
+    const key = ++readings.current;
+    try {
+      const { checkRosterSize, sheetsOfFile, sheetsOfText } = await import(
+        '../../../class/roster/sheets.ts'
+      );
+      if (typeof source === 'string') return setInput({ key, sheets: sheetsOfText(source) });
+      checkRosterSize(source.size);
+      setInput({
+        key,
+        sheets: await sheetsOfFile(new Uint8Array(await source.arrayBuffer())),
+      });
+    } catch (error) {
+      setInput(problemOf(error));
+    }
+  };
+  return (
+    <>
+      <h2>{texts.importRoster}</h2>
+      <form ref={sources} class="teach-sources">
+        {/* The click forgets the last file, so that it can be chosen again after a correction. */}
+        <label>
+          {texts.rosterFile}
+          <input
+            type="file"
+            accept=".xlsx,.xls,.csv,.tsv,.txt,.htm,.html"
+            onClick={(event) => (event.currentTarget.value = '')}
+            onChange={(event) => void read(event.currentTarget.files?.[0])}
+          />
+        </label>
+        <label>
+          {texts.rosterPaste}
+          <textarea rows={2} onInput={(event) => void read(event.currentTarget.value)} />
+        </label>
+      </form>
+      {news && <p role="status">{news}</p>}
+      {typeof input === 'string' ? (
+        <p role="alert" data-trouble="true">
+          {input}
+        </p>
+      ) : (
+        <Preview key={input.key} view={view} sheets={input.sheets} onImported={finish} />
+      )}
+    </>
+  );
+}
+
+interface PreviewProps extends ViewProps {
+  readonly sheets: readonly Sheet[];
+  onImported(count: number): void;
+}
+
+function Preview({ view, sheets, onImported }: PreviewProps): VNode {
+  const [choice, choose] = useState<RosterChoice>({});
+  const roster = useMemo(() => {
+    try {
+      return readRoster(sheets, choice);
+    } catch (error) {
+      return problemOf(error);
+    }
+  }, [sheets, choice]);
+  const filled = sheets.filter(({ rows }) => rows.flat().some(Boolean));
+  const { rows = [] } = sheets[choice.sheet ?? -1] ?? filled[0] ?? {};
+  return (
+    <>
+      {typeof roster === 'string' && (
+        <p role="alert" data-trouble="true">
+          {roster}
+        </p>
+      )}
+      {1 < filled.length && (
+        <Choice
+          label={texts.sheet}
+          options={sheets.map(({ name }) => name)}
+          value={choice.sheet}
+          onChoice={(sheet) => choose({ sheet })}
+        />
+      )}
+      <details open={roster === texts.whichColumns || choice.layout !== undefined}>
+        <summary>{texts.chooseColumns}</summary>
+        <LayoutChoice
+          rows={rows}
+          layout={choice.layout}
+          onChoice={(layout) => choose({ ...choice, layout })}
+        />
+      </details>
+      {typeof roster !== 'string' && (
+        <Enrolment
+          key={JSON.stringify(choice)}
+          view={view}
+          roster={roster}
+          onImported={onImported}
+        />
+      )}
+    </>
+  );
+}
+
+interface LayoutProps {
+  readonly rows: readonly Row[];
+  readonly layout: Layout | undefined;
+  onChoice(layout: Layout): void;
+}
+
+function LayoutChoice({
+  rows,
+  layout = { firstRow: 0, names: [], id: -1 },
+  onChoice,
+}: LayoutProps): VNode {
+  const [given = -1, family = -1] = layout.names;
+  const top = rows.slice(0, 20);
+  const length = Math.max(0, ...top.map((row) => row.length));
+  const sample = (cells: Row) => cells.filter(Boolean).slice(0, 3).join(', ');
+  const columns = Array.from({ length }, (_, at) => sample(top.map((row) => row[at] ?? '')));
+  return (
+    <div class="class-stack">
+      <Choice
+        label={texts.nameColumn}
+        options={columns}
+        value={given}
+        onChoice={(at) => onChoice({ ...layout, names: [at, family] })}
+      />
+      <Choice
+        label={texts.familyColumn}
+        options={columns}
+        value={family}
+        onChoice={(at) => onChoice({ ...layout, names: [given, at] })}
+      />
+      <Choice
+        label={texts.number}
+        options={columns}
+        value={layout.id}
+        onChoice={(id) => onChoice({ ...layout, id })}
+      />
+      <Choice
+        label={texts.firstRow}
+        options={top.map(sample)}
+        value={layout.firstRow}
+        onChoice={(firstRow) => onChoice({ ...layout, firstRow })}
+      />
+    </div>
+  );
+}
+
+interface ChoiceProps {
+  readonly label: string;
+  readonly options: readonly string[];
+  readonly value: number | undefined;
+  onChoice(at: number): void;
+}
+
+function Choice({ label, options, value = -1, onChoice }: ChoiceProps): VNode {
+  return (
+    <label>
+      {label}
+      <select value={value} onChange={(event) => onChoice(Number(event.currentTarget.value))}>
+        <option value={-1}>–</option>
+        {options.map((option, at) => (
+          <option key={at} value={at}>
+            {at + 1}: {option}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,213 @@
+import type { VNode } from 'preact';
+import type { RoomView } from '../../../class/messages/server-messages.ts';
+import { fill } from '../../../ui/translate.ts';
+import { siteAddress } from '../../site-url.ts';
+import { Button } from '../shared-views.tsx';
+import { downloadSheet } from './download-sheet.ts';
+import type { LearnerProps } from './learner-panel.tsx';
+import { MoveLearner } from './move-learner.tsx';
+import { Action, RequestForm } from './requests.tsx';
+import { RosterImport } from './roster-import.tsx';
+import { Search, SidePanel, searched, selection } from './selection.tsx';
+import { teaching, type ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+/** The people of the class and their personal codes. */
+export function RosterTab({ view }: ViewProps): VNode {
+  if (teaching.isAssistant) return <AssistantsRoster view={view} />;
+  const shown = searched(view.learners);
+  const learner = view.learners.find(({ id }) => id === selection.value.learner);
+  return (
+    <>
+      <div class="teach-main">
+        <section class="teach-card">
+          <div class="class-actions">
+            <Search />
+            <Button label={texts.printCodes} onClick={() => print()} />
+            <Button
+              label={texts.codesAsXlsx}
+              onClick={() =>
+                downloadSheet('personal-codes', 'xlsx', [
+                  [texts.number, texts.name, texts.personalCode],
+                  ...shown.map((each) => [each.number, each.name, each.personalCode]),
+                ])
+              }
+            />
+            {0 < view.waiting.length && (
+              <Action
+                label={texts.admitAll}
+                message={view.waiting.map(({ id }) => ({ type: 'admit', learner: id }))}
+              />
+            )}
+          </div>
+          <div class="teach-scroll">
+            <People view={view} />
+          </div>
+        </section>
+      </div>
+      {learner ? (
+        <PersonPanel key={learner.id} view={view} learner={learner} />
+      ) : (
+        <aside class="teach-side teach-import" aria-label={texts.importRoster}>
+          <RosterImport view={view} />
+        </aside>
+      )}
+      <div class="teach-slips">
+        {shown.map(({ id, number, name, personalCode }) => (
+          <p key={id}>
+            <strong>
+              {number} {name}
+            </strong>
+            <span>{siteAddress()}/class</span>
+            <code>{personalCode}</code>
+            <small>{texts.slipUse}</small>
+          </p>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function AssistantsRoster({ view }: ViewProps): VNode {
+  return (
+    <div class="teach-main is-wide">
+      <section class="teach-card">
+        <div class="class-actions">
+          <Search />
+        </div>
+        <div class="teach-scroll">
+          <People view={view} />
+        </div>
+      </section>
+    </div>
+  );
+}
+
+function People({ view: { learners, waiting, room } }: ViewProps): VNode {
+  const mayChange = !teaching.isAssistant;
+  const row = (
+    { id, number, name }: RoomView['removed'][number],
+    state: string,
+    actions: VNode | false,
+  ) => (
+    <tr key={id}>
+      <td>{number}</td>
+      <th scope="row">{name}</th>
+      <td>{state}</td>
+      <td>{actions}</td>
+    </tr>
+  );
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{texts.number}</th>
+          <th scope="col">{texts.name}</th>
+          <th scope="col">{texts.state}</th>
+          <td />
+        </tr>
+      </thead>
+      <tbody>
+        {waiting.map((each) =>
+          row(
+            each,
+            texts.atDoor,
+            <>
+              <Action label={texts.admit} message={{ type: 'admit', learner: each.id }} />{' '}
+              {mayChange && (
+                <Action label={texts.remove} message={{ type: 'remove', learner: each.id }} />
+              )}
+            </>,
+          ),
+        )}
+        {searched(learners).map((each) =>
+          row(
+            each,
+            each.isOnline ? texts.online : texts.offline,
+            mayChange && (
+              <Button label={texts.edit} onClick={() => (selection.value = { learner: each.id })} />
+            ),
+          ),
+        )}
+        {room.removed.map((each) =>
+          row(
+            each,
+            texts.removed,
+            mayChange && (
+              <>
+                <Action label={texts.restore} message={{ type: 'restore', learner: each.id }} />{' '}
+                <Action
+                  label={texts.erase}
+                  sure={fill(texts.eraseSure, each)}
+                  message={{ type: 'erase', learner: each.id }}
+                />
+              </>
+            ),
+          ),
+        )}
+      </tbody>
+    </table>
+  );
+}
+
+function PersonPanel({
+  view,
+  learner: { id: learner, name, number, personalCode },
+}: LearnerProps): VNode {
+  return (
+    <SidePanel title={name}>
+      <p class="class-actions">
+        {texts.personalCode} <code>{personalCode}</code>
+        <Action
+          label={texts.resetCode}
+          sure={fill(texts.resetSure, { name })}
+          message={{ type: 'reset-code', learner }}
+        />
+      </p>
+      <RequestForm
+        label={texts.save}
+        read={(field) => ({
+          type: 'rename',
+          learner,
+          person: { id: field('number'), name: field('name') },
+        })}
+      >
+        <label>
+          {texts.name}
+          <input name="name" required maxLength={100} defaultValue={name} />
+        </label>
+        <label>
+          {texts.number}
+          <input name="number" maxLength={40} defaultValue={number} />
+        </label>
+      </RequestForm>
+      <RequestForm
+        label={texts.merge}
+        read={(field) =>
+          confirm(fill(texts.mergeSure, { name }))
+            ? { type: 'merge', learner, into: field('into') }
+            : ''
+        }
+      >
+        <label>
+          {texts.duplicateOf}
+          <select name="into" required>
+            <option value="">–</option>
+            {view.learners
+              .filter(({ id }) => id !== learner)
+              .map((each) => (
+                <option key={each.id} value={each.id}>
+                  {each.number} {each.name}
+                </option>
+              ))}
+          </select>
+        </label>
+      </RequestForm>
+      {teaching.isOwner && <MoveLearner learner={learner} name={name} />}
+      <p class="class-actions">
+        <Action label={texts.remove} message={{ type: 'remove', learner }} />
+        <small>{texts.removeUse}</small>
+      </p>
+    </SidePanel>
+  );
+}

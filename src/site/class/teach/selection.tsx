@@ -1,0 +1,74 @@
+import { signal } from '@preact/signals';
+import type { ComponentChildren, VNode } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { LearnerView } from '../../../class/messages/server-messages.ts';
+import { nameKey } from '../../../class/people/display-name.ts';
+import { fill } from '../../../ui/translate.ts';
+import { Button } from '../shared-views.tsx';
+import { teaching } from './teaching.ts';
+import { texts } from './texts.ts';
+
+export type Tool = 'announce' | 'poll' | 'timer' | 'hint' | 'lead';
+
+/** What the side panel shows. */
+export const selection = signal<{
+  readonly learner?: string;
+  readonly tool?: Tool;
+  readonly form?: 'new' | 'edit' | 'copy';
+}>({});
+export const areNamesHidden = signal(false);
+const search = signal('');
+
+export function nameOf({ id, name }: LearnerView): string {
+  if (!areNamesHidden.value) return name;
+  return fill(texts.learnerNumber, { number: [...teaching.stored.keys()].indexOf(id) + 1 });
+}
+
+export function searched(learners: readonly LearnerView[]): readonly LearnerView[] {
+  const wanted = nameKey(search.value);
+  return wanted === ''
+    ? learners
+    : learners.filter(({ number, name }) => nameKey(number + name).includes(wanted));
+}
+
+export function Search(): VNode {
+  return (
+    <input
+      type="search"
+      aria-label={texts.search}
+      placeholder={texts.search}
+      value={search.value}
+      onInput={(event) => (search.value = event.currentTarget.value)}
+    />
+  );
+}
+
+/** The column beside the list. On a phone, it covers the list. */
+export function SidePanel({
+  title,
+  children,
+  onClose = () => (selection.value = {}),
+}: {
+  readonly title: string;
+  readonly children: ComponentChildren;
+  readonly onClose?: () => unknown;
+}): VNode {
+  const panel = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const opener = document.activeElement;
+    const shown = panel.current;
+    shown?.focus();
+    return () => {
+      if (opener instanceof HTMLElement && shown?.contains(document.activeElement)) opener.focus();
+    };
+  }, []);
+  return (
+    <aside ref={panel} class="teach-side" data-selected aria-label={title} tabIndex={-1}>
+      <header>
+        <h2>{title}</h2>
+        <Button kind="quiet" label={texts.close} onClick={onClose} />
+      </header>
+      {children}
+    </aside>
+  );
+}

@@ -1,0 +1,106 @@
+import type { VNode } from 'preact';
+import type { InstructorMessage } from '../../../class/messages/client-messages.ts';
+import { classSizeMax } from '../../../class/work/work-limits.ts';
+import { fill } from '../../../ui/translate.ts';
+import { lang } from '../../i18n/page-language.ts';
+import { siteAddress } from '../../site-url.ts';
+import { type Fields, TextToCopy } from '../shared-views.tsx';
+import { BackUp } from './backup-views.tsx';
+import { Action, linesOf, RequestForm } from './requests.tsx';
+import { teaching, type ViewProps } from './teaching.ts';
+import { texts } from './texts.ts';
+
+function readSettings(field: Fields): InstructorMessage | string {
+  const roster = linesOf(field('roster'));
+  const line = roster.findIndex((name) => 100 < name.length) + 1;
+  if (0 < line) return fill(texts.lineTooLong, { line, max: 100 });
+  return {
+    type: 'settings',
+    settings: {
+      needsApproval: field('approval') === 'on',
+      isShowMeOff: field('show-me-off') === 'on',
+      learnersMax: Number(field('max')),
+      roster,
+    },
+  };
+}
+
+export function SettingsTab({ view }: ViewProps): VNode {
+  const { isLocked, settings, retentionMs } = view.room;
+  return (
+    <div class="teach-sheet class-stack">
+      <h2>{texts.door}</h2>
+      <p>{isLocked ? texts.lockedUse : texts.unlockedUse}</p>
+      <p class="class-actions">
+        <Action
+          label={isLocked ? texts.unlock : texts.lock}
+          message={{ type: 'lock', isLocked: !isLocked }}
+        />
+        <Action label={texts.newCode} message={{ type: 'rotate' }} />
+      </p>
+      <RequestForm label={texts.save} read={readSettings}>
+        <label class="class-check">
+          <input type="checkbox" name="approval" defaultChecked={settings.needsApproval} />
+          {texts.needsApproval}
+        </label>
+        <label>
+          {texts.learnersMax}
+          <input
+            name="max"
+            type="number"
+            min={1}
+            max={classSizeMax}
+            required
+            defaultValue={`${Math.min(settings.learnersMax, classSizeMax)}`}
+          />
+        </label>
+        {0 < settings.roster.length && (
+          <label>
+            {texts.roster}
+            <textarea name="roster" rows={4} defaultValue={settings.roster.join('\n')} />
+          </label>
+        )}
+        <label class="class-check">
+          <input type="checkbox" name="show-me-off" defaultChecked={settings.isShowMeOff} />
+          {texts.showMeOff}
+        </label>
+      </RequestForm>
+      <h2>{texts.assistants}</h2>
+      <TextToCopy
+        label={texts.assistantsLink}
+        text={`${siteAddress()}/${lang}/class/teach/#${teaching.assistantToken}`}
+      />
+      <small>{texts.assistantsUse}</small>
+      <h2>{texts.timeZone}</h2>
+      <TimeZone name={view.room.timeZone ?? 'UTC'} />
+      <h2>{texts.data}</h2>
+      <BackUp title={view.room.title} />
+      <p>
+        {retentionMs === null
+          ? texts.keptForever
+          : fill(texts.keptDays, { days: retentionMs / 86_400_000 })}
+      </p>
+      <p>
+        <Action label={texts.purge} sure={texts.purgeSure} message={{ type: 'purge' }} />
+      </p>
+    </div>
+  );
+}
+
+function TimeZone({ name }: { readonly name: string }): VNode {
+  return (
+    <RequestForm
+      label={texts.setTimeZone}
+      read={(field) => ({ type: 'time-zone', name: field('zone') })}
+    >
+      <label>
+        {texts.timeZoneUse}
+        <select name="zone">
+          {[...new Set([name, 'UTC', ...Intl.supportedValuesOf('timeZone')])].map((each) => (
+            <option key={each}>{each}</option>
+          ))}
+        </select>
+      </label>
+    </RequestForm>
+  );
+}

@@ -1,0 +1,29 @@
+import { isWorkPath, jsonBytes } from '../../../class/work/work-limits.ts';
+import { type FileList, placeOf } from '../../work/file-list.ts';
+
+/** Logs and installed packages are not a learner's work. */
+export function isOwnWork(key: string): boolean {
+  return isWorkPath(placeOf(key).path) && !/\/(node_modules|logs)\/|\.log$/.test(key);
+}
+
+/** Adds as many files to `base` as fit, the smallest first. Returns the result and the names of the others. */
+export function fitFiles(
+  base: FileList,
+  added: FileList,
+  bytesMax: number,
+): { readonly list: FileList; readonly leftOut: readonly string[] } {
+  const list = { ...base };
+  const leftOut: string[] = [];
+  const sizeOf = (key: string, text?: string) =>
+    text === undefined ? 0 : jsonBytes([key, text]) + 2;
+  let bytes = Object.entries(base).reduce((sum, [key, text]) => sum + sizeOf(key, text), 2);
+  for (const [key, text] of Object.entries(added).sort(([, a], [, b]) => a.length - b.length)) {
+    const growth = sizeOf(key, text) - sizeOf(key, list[key]);
+    if (0 < growth && bytesMax < bytes + growth) leftOut.push(key);
+    else {
+      list[key] = text;
+      bytes += growth;
+    }
+  }
+  return { list, leftOut };
+}

@@ -1,0 +1,20 @@
+import { nameKey } from '../../../class/people/display-name.ts';
+
+interface Person {
+  readonly number: string;
+  readonly name: string;
+}
+
+/** Returns the one learner to whom a file belongs. A mistyped number must not credit a classmate, so the name must fit too. */
+export function learnerOfFile<Learner extends Person>(
+  file: Person,
+  learners: readonly Learner[],
+): Learner | undefined {
+  const numberKey = (number: string) => nameKey(number).replace(/^0+/, '');
+  const fitting = learners.filter(
+    ({ name, number }) =>
+      nameKey(name) === nameKey(file.name) &&
+      (number === '' || file.number === '' || numberKey(number) === numberKey(file.number)),
+  );
+  return fitting.length === 1 ? fitting[0] : undefined;
+}

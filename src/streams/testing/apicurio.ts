@@ -1,0 +1,60 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { freePort } from '../../base/host/nodejs/free-port.ts';
+import { eventually } from '../../testing/eventually.ts';
+import { atExit } from '../../testing/processes/at-exit.ts';
+import { projectRoot } from '../../testing/project-root.ts';
+
+const version = '2.3.1.Final';
+const home = join(projectRoot, '.cache', `apicurio-${version}`);
+
+/** Finds the schema registry Apicurio. Maven downloads it on first use. */
+export function findApicurio(): { readonly jar: string } | { readonly reason: string } {
+  const jar = join(home, `apicurio-registry-app-${version}-runner.jar`);
+  if (spawnSync('java', ['-version']).status !== 0) return { reason: 'there is no Java here' };
+  if (existsSync(jar)) return { jar };
+  // An interrupted download must not look complete.
+  const partial = `${home}.partial`;
+  rmSync(partial, { recursive: true, force: true });
+  mkdirSync(partial, { recursive: true });
+  const artifact = `-Dartifact=io.apicurio:apicurio-registry-app:${version}:tar.gz:all`;
+  const archive = `apicurio-registry-app-${version}-all.tar.gz`;
+  const run = (program: string, ...args: string[]) =>
+    spawnSync(program, args, { cwd: partial }).status === 0;
+  if (
+    !run('mvn', '-q', '-B', 'dependency:copy', artifact, `-DoutputDirectory=${partial}`) ||
+    !run('tar', 'xzf', archive)
+  )
+    return { reason: 'Maven could not fetch Apicurio' };
+  rmSync(join(partial, archive));
+  renameSync(partial, home);
+  return { jar };
+}
+
+/** Starts a registry that keeps its schemas in memory. `url` is that of Confluent's API. */
+export async function startApicurio(jar: string): Promise<{ readonly url: string; stop(): void }> {
+  const port = await freePort();
+  const options = [
+    '-XX:TieredStopAtLevel=1',
+    '-Dquarkus.http.host=127.0.0.1',
+    `-Dquarkus.http.port=${port}`,
+  ];
+  const child = spawn('java', [...options, '-jar', jar], { stdio: 'ignore' });
+  const exitTask = atExit(() => child.kill('SIGKILL'));
+  const url = `http://127.0.0.1:${port}/apis/ccompat/v6`;
+  const isUp = () =>
+    fetch(`${url}/subjects`).then(
+      ({ ok }) => ok,
+      () => false,
+    );
+  await eventually(isUp, (holds) => holds || child.exitCode !== null, 240_000);
+  if (child.exitCode !== null) throw new Error(`Apicurio has ended with status ${child.exitCode}`);
+  return {
+    url,
+    stop: () => {
+      exitTask.dispose();
+      child.kill('SIGKILL');
+    },
+  };
+}
