@@ -107,11 +107,14 @@ atExit(() => {
   rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
 });
 const [line] = await once(server.stdout, 'data');
-const room = new ClusterClass(`http://127.0.0.1:${port}`, String(line).trim().replace('open ', ''));
-await room.openCluster();
-const first = await room.join('First');
+const klass = new ClusterClass(
+  `http://127.0.0.1:${port}`,
+  String(line).trim().replace('open ', ''),
+);
+await klass.openCluster();
+const first = await klass.join('First');
 const others = await Promise.all(
-  Array.from({ length: count - 1 }, (_, n) => room.join(`Learner${n}`)),
+  Array.from({ length: count - 1 }, (_, n) => klass.join(`Learner${n}`)),
 );
 const all = [first, ...others];
 await adminAs(first, (admin) =>

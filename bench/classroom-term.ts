@@ -1,5 +1,5 @@
 // `npm run classroom:term -- [--classes 20] [--learners 100]`
-// Fills one server with a tenth of the classes and one with all, each with a term of results, files and hand-ins. Kills
+// Fills one server with a tenth of the classes and one with all, each with a term of results, files and submissions. Kills
 // both and measures their next start. Exits with 1 if a limit is exceeded. Needs Linux and a built site.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
@@ -48,12 +48,14 @@ async function measure(
   name: string,
 ): Promise<{ startMs: number; megabytes: number }> {
   server = await startServerProcess(join(folder, name));
-  for (let room = 0; room < count; room += 1) await restore(server, room);
+  for (let classNumber = 0; classNumber < count; classNumber += 1)
+    await restore(server, classNumber);
   await server.kill();
   const beganMs = performance.now();
   server = await startServerProcess(join(folder, name));
   const startMs = Math.round(performance.now() - beganMs);
-  for (let room = 0; room < count; room += 1) await expectWhole(server, room);
+  for (let classNumber = 0; classNumber < count; classNumber += 1)
+    await expectWhole(server, classNumber);
   const megabytes = Math.round(residentMemoryOf(server.child.pid ?? 0).peakBytes / 1e6);
   await server.kill();
   console.log(`${count} classes start in ${startMs} ms, in at most ${megabytes} MB.`);
@@ -70,7 +72,7 @@ async function restore({ port, ownerToken: token }: ServerProcess, room: number)
   if (outcome !== 'stored') throw new Error(`class ${room} was not stored: ${outcome}`);
 }
 
-/** Opens the instructor's view of a class, and reads one hand-in. */
+/** Opens the instructor's view of a class, and reads one submission. */
 async function expectWhole(
   { port, ownerToken: token }: ServerProcess,
   room: number,

@@ -37,8 +37,8 @@ process.once('SIGINT', () => process.exit(130));
 
 const { origin, instructorToken } = await linkOf(server);
 console.log(`${learners} learners join ${origin}. Load of this machine: ${load()}.`);
-const room = await LoadClass.open(origin, { instructorToken, learners, watched });
-console.log(`All have joined after ${Math.round(room.joinedAfterMs / 1000)} s.`);
+const klass = await LoadClass.open(origin, { instructorToken, learners, watched });
+console.log(`All have joined after ${Math.round(klass.joinedAfterMs / 1000)} s.`);
 
 let serverMbMax = 0;
 const endMs = performance.now() + durationMs;
@@ -46,9 +46,9 @@ while (performance.now() < endMs) {
   await sleep(Math.min(5_000, Math.max(0, endMs - performance.now())));
   serverMbMax = Math.max(serverMbMax, residentMb(server));
 }
-await room.close();
+await klass.close();
 
-const { rosterMs, stepMs, reconnects, failures, pictures } = room;
+const { rosterMs, stepMs, reconnects, failures, pictures } = klass;
 const rows = [
   ['roster change reaches the instructor, p95', percentile(rosterMs, 95), limits.rosterMs, 'ms'],
   ['step change reaches the last learner, p95', percentile(stepMs, 95), limits.stepMs, 'ms'],

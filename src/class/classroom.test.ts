@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { startTestCluster, type TestCluster } from '../kafka/testing/cluster.ts';
 import { openEventTopic } from './event-log/event-topic.ts';
 import { KafkaEventLog } from './event-log/kafka-event-log.ts';
-import { lesson, MemoryLog, TestRoom } from './testing/test-classroom.ts';
+import { lesson, MemoryLog, TestClass } from './testing/test-classroom.ts';
 
 test('the instructor sees two learners join, pass a step and get stuck', async () => {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
-  const ada = await room.join('Ada');
-  const bo = await room.join('博');
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
+  const ada = await klass.join('Ada');
+  const bo = await klass.join('博');
   await ada.say({ type: 'at', lesson, step: 'broker' });
   await ada.say({ type: 'checked', lesson, step: 'broker', passed: true, found: '12 Kafka' });
   for (const found of ['nothing', 'still nothing']) {
@@ -30,10 +30,10 @@ test('the instructor sees two learners join, pass a step and get stuck', async (
 });
 
 test('one instructor claims a question and answers it, and it disappears', async () => {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
-  const colleague = await room.teach('seat-2', 'Mr Ito');
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
+  const colleague = await klass.teach('seat-2', 'Mr Ito');
+  const ada = await klass.join('Ada');
   await ada.say({ type: 'ask', question: 'Where is the log?', id: 'q1' });
   expect(ada.last('stored')?.id).toBe('q1');
   const learner = instructor.idOf('Ada');
@@ -49,16 +49,16 @@ test('one instructor claims a question and answers it, and it disappears', async
 
 test('a learner comes back with the token, also after the server was killed', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log);
-  const instructor = await room.teach();
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open(log);
+  const instructor = await klass.teach();
+  const ada = await klass.join('Ada');
   await instructor.say({ type: 'announce', text: 'Five minutes' });
   const check = { type: 'checked', lesson, step: 'broker', passed: false, found: 'no' } as const;
   await ada.say({ ...check, id: 'c1' });
   const token = ada.last('joined')?.token ?? '';
 
-  const restarted = await TestRoom.open(log);
-  expect(restarted.classroom.joinCode).toBe(room.classroom.joinCode);
+  const restarted = await TestClass.open(log);
+  expect(restarted.classroom.joinCode).toBe(klass.classroom.joinCode);
   const again = restarted.browser();
   await again.say({ type: 'resume', token });
   expect(again.last('joined')?.name).toBe('Ada');
@@ -73,9 +73,9 @@ test('a learner comes back with the token, also after the server was killed', as
 });
 
 test('a removed learner is disconnected, and the token is invalid', async () => {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
+  const ada = await klass.join('Ada');
   const token = ada.last('joined')?.token ?? '';
   await instructor.say({ type: 'remove', learner: instructor.idOf('Ada') });
   expect(ada.last('removed')).toBeDefined();
@@ -85,26 +85,26 @@ test('a removed learner is disconnected, and the token is invalid', async () => 
 
 test('a purge erases all learners, also for the next server', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log);
-  const instructor = await room.teach();
-  const learners = [await room.join('Ada'), await room.join('Bo')];
+  const klass = await TestClass.open(log);
+  const instructor = await klass.teach();
+  const learners = [await klass.join('Ada'), await klass.join('Bo')];
   await instructor.say({ type: 'purge' });
   for (const learner of learners) expect(learner.last('removed')).toBeDefined();
-  const successor = await (await TestRoom.open(log)).teach();
+  const successor = await (await TestClass.open(log)).teach();
   expect(successor.last('teaching')?.learners).toEqual([]);
 });
 
 test('the event log forgets a learner who leaves, and keeps the others', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log);
-  const [ada, bo] = [await room.join('Ada'), await room.join('Bo')];
+  const klass = await TestClass.open(log);
+  const [ada, bo] = [await klass.join('Ada'), await klass.join('Bo')];
   await bo.say({ type: 'checked', lesson, step: 'broker', passed: true, found: '' });
   await ada.say({ type: 'ask', question: 'A private matter' });
   await ada.say({ type: 'leave' });
-  await room.scheduler.advance(60_000);
+  await klass.scheduler.advance(60_000);
   expect(JSON.stringify(log.events)).not.toMatch(/Ada|private/);
 
-  const restarted = await TestRoom.open(log);
+  const restarted = await TestClass.open(log);
   const instructor = await restarted.teach();
   expect(instructor.last('teaching')?.learners).toMatchObject([
     { name: 'Bo', passed: [`${lesson}#broker`] },
@@ -113,12 +113,12 @@ test('the event log forgets a learner who leaves, and keeps the others', async (
 
 test('learners who were inactive for 30 days are forgotten when the class opens', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log);
-  await room.join('Ada');
-  room.clock.advance(20 * 86_400_000);
-  await room.join('Bo');
-  room.clock.advance(20 * 86_400_000);
-  const restarted = await TestRoom.open(log, {}, room.clock);
+  const klass = await TestClass.open(log);
+  await klass.join('Ada');
+  klass.clock.advance(20 * 86_400_000);
+  await klass.join('Bo');
+  klass.clock.advance(20 * 86_400_000);
+  const restarted = await TestClass.open(log, {}, klass.clock);
   const instructor = await restarted.teach();
   expect(instructor.last('teaching')?.learners).toMatchObject([{ name: 'Bo' }]);
   expect(JSON.stringify(log.events)).not.toContain('Ada');
@@ -127,10 +127,10 @@ test('learners who were inactive for 30 days are forgotten when the class opens'
 test('200 learners in one class, whose events are in a topic of Kafka', async () => {
   const cluster = await startTestCluster();
   const log = await cluster.run(openLog(cluster));
-  const room = await cluster.run(TestRoom.open(log));
-  const instructor = await cluster.run(room.teach());
+  const klass = await cluster.run(TestClass.open(log));
+  const instructor = await cluster.run(klass.teach());
   const names = Array.from({ length: 200 }, (_, n) => `Learner ${n}`);
-  const learners = await cluster.run(Promise.all(names.map((name) => room.join(name))));
+  const learners = await cluster.run(Promise.all(names.map((name) => klass.join(name))));
   const passing = learners.map((learner) =>
     learner.say({ type: 'checked', lesson, step: 'broker', passed: true, found: '' }),
   );
@@ -142,9 +142,9 @@ test('200 learners in one class, whose events are in a topic of Kafka', async ()
   await cluster.run(log.close());
   const reopened = await cluster.run(openLog(cluster));
   // When the class opens, it rewrites the log without learners who have left.
-  await cluster.run(TestRoom.open(reopened));
+  await cluster.run(TestClass.open(reopened));
   await cluster.run(reopened.close());
-  const restarted = await cluster.run(cluster.run(openLog(cluster)).then(TestRoom.open));
+  const restarted = await cluster.run(cluster.run(openLog(cluster)).then(TestClass.open));
   const successor = await restarted.teach();
   expect(successor.last('teaching')?.learners).toHaveLength(199);
   await cluster.stop();
@@ -158,14 +158,14 @@ async function openLog(cluster: TestCluster): Promise<KafkaEventLog> {
 
 test('the class opens a cluster for everybody, keeps it over a restart and disconnects who has left', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log);
-  const instructor = await room.teach();
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open(log);
+  const instructor = await klass.teach();
+  const ada = await klass.join('Ada');
   await instructor.say({ type: 'cluster', isOpen: true });
   expect(instructor.last('room')?.room.hasCluster).toBe(true);
   expect(ada.last('cluster')).toEqual({ type: 'cluster', isOpen: true });
 
-  const restarted = await TestRoom.open(log);
+  const restarted = await TestClass.open(log);
   expect(restarted.cluster.calls).toEqual(['open']);
   const bo = await restarted.join('Bo');
   expect(bo.last('cluster')).toEqual({ type: 'cluster', isOpen: true });
@@ -175,40 +175,40 @@ test('the class opens a cluster for everybody, keeps it over a restart and disco
 });
 
 test('a cluster that does not start leaves the class as it was', async () => {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
-  room.cluster.isBroken = true;
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
+  klass.cluster.isBroken = true;
   await instructor.say({ type: 'cluster', isOpen: true });
   expect(instructor.last('cluster-failed')).toBeDefined();
-  room.cluster.isBroken = false;
+  klass.cluster.isBroken = false;
   await instructor.say({ type: 'cluster', isOpen: true });
   expect(instructor.last('room')?.room.hasCluster).toBe(true);
 });
 
 test('a running class forgets inactive learners, and its code expires with the last one', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log, { retentionMs: 86_400_000 });
-  const { joinCode } = room.classroom;
-  const ada = await room.join('Ada');
-  await room.scheduler.advance(26 * 3_600_000);
+  const klass = await TestClass.open(log, { retentionMs: 86_400_000 });
+  const { joinCode } = klass.classroom;
+  const ada = await klass.join('Ada');
+  await klass.scheduler.advance(26 * 3_600_000);
   expect(ada.last('removed')).toBeDefined();
   expect(JSON.stringify(log.events)).not.toContain('Ada');
-  expect(room.cluster.calls).toEqual([expect.stringContaining('disconnect')]);
-  expect(room.classroom.joinCode).not.toBe(joinCode);
+  expect(klass.cluster.calls).toEqual([expect.stringContaining('disconnect')]);
+  expect(klass.classroom.joinCode).not.toBe(joinCode);
 });
 
 test('an active learner keeps a verified step when Kafka deletes the oldest events', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log);
-  const ada = await room.join('Ada');
-  room.cluster.done.add(`Ada ${lesson}#read`);
+  const klass = await TestClass.open(log);
+  const ada = await klass.join('Ada');
+  klass.cluster.done.add(`Ada ${lesson}#read`);
   for (const step of ['write', 'read'])
     await ada.say({ type: 'checked', lesson, step, passed: true, found: '' });
-  await room.scheduler.advance(600_000);
+  await klass.scheduler.advance(600_000);
   const oldest = new Set(log.events);
-  await room.scheduler.advance(2 * 3_600_000);
+  await klass.scheduler.advance(2 * 3_600_000);
   log.events = log.events.filter((event) => !oldest.has(event));
-  const instructor = await (await TestRoom.open(log, {}, room.clock)).teach();
+  const instructor = await (await TestClass.open(log, {}, klass.clock)).teach();
   expect(instructor.last('teaching')?.learners).toMatchObject([
     { name: 'Ada', verified: [`${lesson}#read`] },
   ]);
@@ -216,13 +216,13 @@ test('an active learner keeps a verified step when Kafka deletes the oldest even
 
 test('the log of a busy class stays short, and every check still counts', async () => {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log);
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open(log);
+  const ada = await klass.join('Ada');
   for (let n = 0; n < 2_500; n += 1) {
-    room.clock.advance(100);
+    klass.clock.advance(100);
     await ada.say({ type: 'checked', lesson, step: 'read', passed: false, found: '' });
   }
   expect(log.events.length).toBeLessThan(1_100);
-  const instructor = await (await TestRoom.open(log, {}, room.clock)).teach();
+  const instructor = await (await TestClass.open(log, {}, klass.clock)).teach();
   expect(instructor.last('teaching')?.learners).toMatchObject([{ failure: { count: 2_500 } }]);
 });

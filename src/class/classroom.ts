@@ -1,5 +1,10 @@
 import type { Disposable } from '../base/disposable.ts';
 import { parseJson } from '../base/parse-json.ts';
+import type { ClassLearner, ClassOptions, ClassPorts } from './core/class-ports.ts';
+import { fromInstructor } from './core/from-instructor.ts';
+import { fromLearner, learnerRequest } from './core/from-learner.ts';
+import { fromOwner } from './core/from-owner.ts';
+import { HostedClass } from './core/hosted-class.ts';
 import {
   entryMessageSchema,
   instructorMessageSchema,
@@ -10,7 +15,7 @@ import {
   requestSchema,
 } from './messages/client-messages.ts';
 import { rejectionOf } from './messages/rejected-error.ts';
-import { Door } from './people/door.ts';
+import { Admission } from './people/admission.ts';
 import { isSameCode } from './people/join-code.ts';
 import { type Connection, type Peer, policyViolation, send } from './people/members.ts';
 import { RateLimit } from './people/rate-limit.ts';
@@ -18,11 +23,6 @@ import { dismiss } from './people/removal.ts';
 import { GradeDelivery } from './platforms/grade-delivery.ts';
 import { assignmentWithKey, type LaunchedLearner, launch } from './platforms/launch.ts';
 import type { Launch, Platform } from './platforms/platform-schemas.ts';
-import { fromInstructor } from './room/from-instructor.ts';
-import { fromLearner, learnerRequest } from './room/from-learner.ts';
-import { fromOwner } from './room/from-owner.ts';
-import { Room } from './room/room.ts';
-import type { ClassLearner, RoomOptions, RoomPorts } from './room/room-ports.ts';
 import { backupBytesMax, partLength } from './work/work-limits.ts';
 
 const upkeepEveryMs = 3_600_000;
@@ -35,24 +35,24 @@ const lengthMax: Readonly<Partial<Record<Connection['member']['role'], number>>>
 
 /** One class. Checks who may send what, and passes messages on to the code that acts on them. */
 export class Classroom {
-  readonly #room: Room;
-  readonly #door: Door;
+  readonly #class: HostedClass;
+  readonly #admission: Admission;
   readonly #delivery: GradeDelivery;
   #upkeep: Disposable | undefined;
   #isClosed = false;
 
-  constructor(ports: RoomPorts, options: RoomOptions) {
-    this.#room = new Room(ports, options);
-    this.#door = new Door(this.#room);
-    this.#delivery = new GradeDelivery(this.#room);
-    this.#room.tell.onGrades = (learner) => this.#delivery.look(learner);
+  constructor(ports: ClassPorts, options: ClassOptions) {
+    this.#class = new HostedClass(ports, options);
+    this.#admission = new Admission(this.#class);
+    this.#delivery = new GradeDelivery(this.#class);
+    this.#class.tell.onGrades = (learner) => this.#delivery.look(learner);
   }
 
   /** Reads the event log. Creates a join code if the class has none. */
   async open(): Promise<void> {
-    await this.#room.open(this.#room.ports.clock.nowMs() - this.#room.options.retentionMs);
+    await this.#class.open(this.#class.ports.clock.nowMs() - this.#class.options.retentionMs);
     this.#scheduleUpkeep();
-    for (const { id } of this.#room.state.learners.present) this.#delivery.look(id);
+    for (const { id } of this.#class.state.learners.present) this.#delivery.look(id);
   }
 
   /**
@@ -61,22 +61,22 @@ export class Classroom {
    */
   #scheduleUpkeep(): void {
     if (this.#isClosed) return;
-    this.#room.journal.rewriteSoon();
+    this.#class.journal.rewriteSoon();
     const again = () => this.#scheduleUpkeep();
-    this.#upkeep = this.#room.ports.scheduler.after(
+    this.#upkeep = this.#class.ports.scheduler.after(
       upkeepEveryMs,
       () => void this.#expire().then(again, again),
     );
   }
 
   async #expire(): Promise<void> {
-    const { ports, state } = this.#room;
-    const oldestMs = ports.clock.nowMs() - this.#room.options.retentionMs;
+    const { ports, state } = this.#class;
+    const oldestMs = ports.clock.nowMs() - this.#class.options.retentionMs;
     const expired = [...state.learners.all].filter(({ seenAtMs }) => seenAtMs < oldestMs);
-    for (const { id } of expired) await dismiss(this.#room, id);
+    for (const { id } of expired) await dismiss(this.#class, id);
     if (expired.length === 0 || 0 < state.learners.size) return;
-    await this.#room.rotateCode();
-    this.#room.tell.room();
+    await this.#class.rotateCode();
+    this.#class.tell.room();
   }
 
   /** Ends the timers and all connections. Must be called before the event log closes. */
@@ -84,22 +84,22 @@ export class Classroom {
     this.#isClosed = true;
     this.#upkeep?.dispose();
     this.#delivery.close();
-    this.#room.close();
+    this.#class.close();
   }
 
   /** Returns the learner with this token, or undefined. */
   learnerOf(token: string): ClassLearner | undefined {
-    return this.#door.learnerOf(token);
+    return this.#admission.learnerOf(token);
   }
 
   /** Whether this address has not guessed too many codes. */
   mayTry(address: string): boolean {
-    return this.#door.mayTry(address);
+    return this.#admission.mayTry(address);
   }
 
   /** Whether a personal code opens this class. With `restored`, only the codes from a backup count. */
   opensWith(code: string, among: 'any' | 'restored'): boolean {
-    const { state, codes } = this.#room;
+    const { state, codes } = this.#class;
     return (
       !state.isArchived &&
       state.learners.present.some(
@@ -109,29 +109,29 @@ export class Classroom {
     );
   }
 
-  /** The server's learning platforms, if this is room 0. */
+  /** The server's learning platforms, if this is class 0. */
   get platforms(): readonly Platform[] {
-    return this.#room.state.platforms;
+    return this.#class.state.platforms;
   }
 
   /** Signs in a platform's user. Undefined if the assignment is not of this class. Rejects with RejectedError. */
   launch(given: Launch): Promise<LaunchedLearner | undefined> {
-    if (!assignmentWithKey(this.#room, given.key)) return Promise.resolve(undefined);
-    return this.#room.inTurn(() => launch(this.#room, given));
+    if (!assignmentWithKey(this.#class, given.key)) return Promise.resolve(undefined);
+    return this.#class.inTurn(() => launch(this.#class, given));
   }
 
   /** The token in the instructors' current link. */
   get linkToken(): string {
-    return this.#room.views.linkToken;
+    return this.#class.views.linkToken;
   }
 
   get joinCode(): string {
-    return this.#room.state.code ?? '';
+    return this.#class.state.code ?? '';
   }
 
   /** Adds a connection. The caller must pass on its messages and report its end. */
   connect(peer: Peer): { receive(text: string): Promise<void>; closed(): void } {
-    const { clock } = this.#room.ports;
+    const { clock } = this.#class.ports;
     const connection: Connection = {
       peer,
       limit: new RateLimit(clock, { perSecond: 20, burst: 60 }),
@@ -139,7 +139,7 @@ export class Classroom {
       parts: [],
       member: { role: 'visitor' },
     };
-    this.#room.members.add(connection);
+    this.#class.members.add(connection);
     return {
       receive: (text) => this.#receive(connection, text),
       closed: () => this.#closed(connection),
@@ -148,10 +148,10 @@ export class Classroom {
 
   #closed(connection: Connection): void {
     const { member } = connection;
-    this.#room.members.remove(connection);
-    for (const learner of this.#room.screens.closed(connection)) this.#room.tell.about(learner);
-    if ('id' in member) this.#room.tell.about(member.id);
-    if (member.role === 'instructor') this.#room.tell.room();
+    this.#class.members.remove(connection);
+    for (const learner of this.#class.screens.closed(connection)) this.#class.tell.about(learner);
+    if ('id' in member) this.#class.tell.about(member.id);
+    if (member.role === 'instructor') this.#class.tell.room();
   }
 
   async #receive(connection: Connection, text: string): Promise<void> {
@@ -182,13 +182,13 @@ export class Classroom {
     switch (member.role) {
       case 'visitor': {
         const { data } = entryMessageSchema.safeParse(message);
-        if (data !== undefined) await this.#door.enter(connection, data);
+        if (data !== undefined) await this.#admission.enter(connection, data);
         return data !== undefined;
       }
       case 'waiting': {
         const { data } = learnerMessageSchema.safeParse(message);
         if (data?.type !== 'leave') return false;
-        await dismiss(this.#room, member.id);
+        await dismiss(this.#class, member.id);
         return true;
       }
       case 'learner': {
@@ -200,12 +200,12 @@ export class Classroom {
           return await respond(
             connection,
             request.id,
-            own && learnerRequest(this.#room, member.id, own),
+            own && learnerRequest(this.#class, member.id, own),
           );
         }
         const { data } = learnerMessageSchema.safeParse(message);
         if (data === undefined) return false;
-        await fromLearner(this.#room, connection, { learner: member.id, message: data });
+        await fromLearner(this.#class, connection, { learner: member.id, message: data });
         return true;
       }
       case 'instructor':
@@ -220,7 +220,7 @@ export class Classroom {
   async #instruct(connection: Connection, message: unknown): Promise<boolean> {
     const request = requestSchema.safeParse(message).data;
     const { data } = instructorMessageSchema.safeParse(request?.message ?? message);
-    const work = data && fromInstructor(this.#room, connection, data);
+    const work = data && fromInstructor(this.#class, connection, data);
     if (request !== undefined) return await respond(connection, request.id, work);
     const reason = await work?.then(() => undefined, rejectionOf);
     if (reason === 'not-driver' || reason === 'cluster-failed') send(connection, { type: reason });
@@ -231,7 +231,7 @@ export class Classroom {
     const request = requestSchema.safeParse(message).data;
     if (request === undefined) return false;
     const { data } = ownerMessageSchema.safeParse(request.message);
-    return await respond(connection, request.id, data && fromOwner(this.#room, data));
+    return await respond(connection, request.id, data && fromOwner(this.#class, data));
   }
 }
 

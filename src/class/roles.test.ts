@@ -16,7 +16,7 @@ import {
   lesson,
   MemoryLog,
   type TestBrowser,
-  TestRoom,
+  TestClass,
 } from './testing/test-classroom.ts';
 
 type Sample<T extends ClientMessage['type']> = Extract<ClientMessage, { readonly type: T }>;
@@ -132,23 +132,23 @@ test('every message has a sample here', () => {
   expect(learnerRequests.map(({ type }) => type)).toEqual(typesOf(learnerRequestSchema));
 });
 
-const roles: Readonly<Record<string, (room: TestRoom) => Promise<TestBrowser>>> = {
-  visitor: async (room) => room.browser(),
-  waiting: async (room) => {
-    const instructor = await room.teach();
+const roles: Readonly<Record<string, (klass: TestClass) => Promise<TestBrowser>>> = {
+  visitor: async (klass) => klass.browser(),
+  waiting: async (klass) => {
+    const instructor = await klass.teach();
     await instructor.say({ type: 'settings', settings: { ...settings, learnersMax: 9 } });
-    return await room.join('Ada');
+    return await klass.join('Ada');
   },
-  learner: (room) => room.join('Ada'),
-  observer: async (room) => {
-    const token = (await room.teach()).last('teaching')?.observerToken ?? '';
-    const projector = room.browser();
+  learner: (klass) => klass.join('Ada'),
+  observer: async (klass) => {
+    const token = (await klass.teach()).last('teaching')?.observerToken ?? '';
+    const projector = klass.browser();
     await projector.say({ type: 'observe', token });
     return projector;
   },
-  instructor: (room) => room.teach(),
-  assistant: (room) => room.assist(),
-  owner: (room) => room.own(),
+  instructor: (klass) => klass.teach(),
+  assistant: (klass) => klass.assist(),
+  owner: (klass) => klass.own(),
 };
 
 test.each([
@@ -166,13 +166,13 @@ test.each([
   'a connection of a $role is closed when it sends what others may send',
   async ({ role, forbidden }) => {
     for (const message of forbidden) {
-      const room = await TestRoom.open();
-      const browser = await roles[role]?.(room);
-      const { joinCode } = room.classroom;
+      const klass = await TestClass.open();
+      const browser = await roles[role]?.(klass);
+      const { joinCode } = klass.classroom;
       await browser?.say(message);
       expect(browser?.closed, message.type).toEqual(['unexpected message']);
-      expect(room.classroom.joinCode).toBe(joinCode);
-      expect(room.cluster.calls).toEqual([]);
+      expect(klass.classroom.joinCode).toBe(joinCode);
+      expect(klass.cluster.calls).toEqual([]);
     }
   },
 );
@@ -185,7 +185,7 @@ test.each(Object.keys(roles))(
       ...fromOwner,
       ...learnerRequests,
     ]) {
-      const browser = await roles[role]?.(await TestRoom.open());
+      const browser = await roles[role]?.(await TestClass.open());
       await browser?.sayText(JSON.stringify(message));
       expect(browser?.closed, message.type).toEqual(['unexpected message']);
     }
@@ -206,7 +206,7 @@ test.each(Object.keys(roles))(
     );
     for (const message of others) {
       const log = new MemoryLog();
-      const browser = await roles[role]?.(await TestRoom.open(log));
+      const browser = await roles[role]?.(await TestClass.open(log));
       const { length } = log.events;
       expect(await browser?.ask(message), message.type).toMatch(/^(invalid|unexpected message)$/);
       expect(log.events).toHaveLength(length);
@@ -218,7 +218,7 @@ test('an assistant leads, helps and marks, and every other request changes nothi
   const allowed: string[] = [];
   for (const message of fromInstructors) {
     const log = new MemoryLog();
-    const assistant = await (await TestRoom.open(log)).assist();
+    const assistant = await (await TestClass.open(log)).assist();
     const { length } = log.events;
     if ((await assistant.ask(message)) !== 'forbidden') allowed.push(message.type);
     else {
@@ -232,11 +232,11 @@ test('an assistant leads, helps and marks, and every other request changes nothi
 });
 
 test('an assistant gets no secret, yields the lead, and loses access with a new link', async () => {
-  const room = await TestRoom.open();
-  const early = await room.join('Ada');
-  const assistant = await room.assist();
-  const instructor = await room.teach('seat-2');
-  const late = await room.join('Bo');
+  const klass = await TestClass.open();
+  const early = await klass.join('Ada');
+  const assistant = await klass.assist();
+  const instructor = await klass.teach('seat-2');
+  const late = await klass.join('Bo');
   await instructor.ask({ type: 'assign', assignment });
   const { linkToken, assistantToken } = instructor.last('teaching')!;
   const secrets = [
@@ -251,25 +251,25 @@ test('an assistant gets no secret, yields the lead, and loses access with a new 
   await instructor.ask({ type: 'drive', seat: 'assistant' });
   expect(await instructor.ask({ type: 'drive', seat: 'seat-2' })).toBe('stored');
   expect(await assistant.ask({ type: 'drive', seat: 'assistant' })).toBe('not-driver');
-  await (await room.own()).ask({ type: 'reset-link' });
+  await (await klass.own()).ask({ type: 'reset-link' });
   await assistant.say({ type: 'teach', token: assistantToken, seat: 'assistant', name: '' });
   expect(assistant.last('refused')?.reason).toBe('unknown-token');
 });
 
 test('a browser cannot choose its id, role, name or time', async () => {
-  const room = await TestRoom.open();
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open();
+  const ada = await klass.join('Ada');
   await ada.sayText(JSON.stringify({ type: 'ask', question: 'x', learner: 'another' }));
   expect(ada.closed).toEqual(['unexpected message']);
 });
 
 test('too many messages or an invalid message end the connection', async () => {
-  const room = await TestRoom.open();
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open();
+  const ada = await klass.join('Ada');
   for (let n = 0; n < 70; n += 1) await ada.say({ type: 'at', lesson, step: 'read' });
   expect(ada.closed[0]).toBe('too many messages');
   for (const text of ['{', 'null', '[]', '{"type":"join"}', `"${'x'.repeat(60_000)}"`]) {
-    const noise = room.browser();
+    const noise = klass.browser();
     await noise.sayText(text);
     expect(noise.closed).toEqual(['unexpected message']);
   }
@@ -282,7 +282,7 @@ test.each([
   ['learner', 54],
   ['instructor', 54],
 ])('a %s is disconnected at part %i of a long message', async (role, count) => {
-  const browser = await roles[role]?.(await TestRoom.open());
+  const browser = await roles[role]?.(await TestClass.open());
   for (let sent = 0; sent < count; sent += 1) {
     expect(browser?.closed).toEqual([]);
     await browser?.sayText(JSON.stringify({ type: 'part', text: 'x'.repeat(20_000) }));

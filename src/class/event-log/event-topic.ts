@@ -3,7 +3,7 @@ import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
 import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
 import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 
-/** The Kafka topic that holds the events of all rooms, one partition for each room. */
+/** The Kafka topic that holds the events of all classes, one partition for each class. */
 export interface EventTopic {
   readonly bootstrapServers: string;
   readonly topic: string;
@@ -11,7 +11,7 @@ export interface EventTopic {
   readonly configs?: Readonly<Record<string, string>>;
 }
 
-/** A room's leader deletes old events itself. Kafka would delete a whole class while its servers are stopped. */
+/** A class's leader deletes old events itself. Kafka would delete a whole class while its servers are stopped. */
 const retention = '-1';
 const segmentMs = 3_600_000;
 const replicasMax = 3;
@@ -22,7 +22,7 @@ const replicasMax = 3;
 export async function openEventTopic(
   ports: ClientPorts,
   topic: EventTopic,
-  roomCount: number,
+  initialClassCount: number,
 ): Promise<number> {
   const { bootstrapServers, topic: name } = topic;
   const admin = Admin.create(ports, { 'bootstrap.servers': bootstrapServers });
@@ -37,17 +37,24 @@ export async function openEventTopic(
         ...topic.configs,
       };
       const replicationFactor = Math.min(replicasMax, brokers.length);
-      await admin.createTopic({ name, partitionCount: roomCount, replicationFactor, configs });
-      return roomCount;
+      await admin.createTopic({
+        name,
+        partitionCount: initialClassCount,
+        replicationFactor,
+        configs,
+      });
+      return initialClassCount;
     }
     // Earlier releases set a finite retention.
     await new ConfigAdmin(admin).alter({ type: 'topic', name }, [
       { name: 'retention.ms', value: retention },
     ]);
     const count = known.partitions.length;
-    if (roomCount <= count) return count;
-    await admin.createPartitions(new Map([[name, { count: roomCount, assignments: null }]]));
-    return roomCount;
+    if (initialClassCount <= count) return count;
+    await admin.createPartitions(
+      new Map([[name, { count: initialClassCount, assignments: null }]]),
+    );
+    return initialClassCount;
   } catch (error) {
     // Another server was faster.
     const isExpected =
@@ -57,5 +64,5 @@ export async function openEventTopic(
   } finally {
     admin.close();
   }
-  return await openEventTopic(ports, topic, roomCount);
+  return await openEventTopic(ports, topic, initialClassCount);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Admin } from '../../kafka/client/admin/admin.ts';
 import { startTestCluster, type TestCluster } from '../../kafka/testing/cluster.ts';
-import type { ClassEvent } from '../room/class-event.ts';
+import type { ClassEvent } from '../core/class-event.ts';
 import { openEventTopic } from './event-topic.ts';
 import { KafkaEventLog, NoLongerWriterError } from './kafka-event-log.ts';
 
@@ -32,7 +32,7 @@ test('a log that another server has taken over appends nothing that counts', asy
   );
   expect(late.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
   await expect(cluster.run(first.confirmWriter())).rejects.toThrow(NoLongerWriterError);
-  // The log now has the late records between records of the second server. The second server keeps its room.
+  // The log now has the late records between records of the second server. The second server keeps its class.
   await cluster.run(second.append(announced('two')));
   await cluster.run(second.confirmWriter());
   expect(await cluster.run(textsOf(third))).toEqual(['one', 'two']);

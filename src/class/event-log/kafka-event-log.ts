@@ -4,7 +4,7 @@ import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts'
 import { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import { Producer } from '../../kafka/client/producer/producer.ts';
 import type { DecodedRecord } from '../../kafka/protocol/records/record-iterator.ts';
-import { type ClassEvent, classEventSchema, type EventLog } from '../room/class-event.ts';
+import { type ClassEvent, classEventSchema, type EventLog } from '../core/class-event.ts';
 import type { EventTopic } from './event-topic.ts';
 
 /** Another server has taken over the log. */
@@ -15,7 +15,7 @@ export class NoLongerWriterError extends Error {
 const pollMs = 500;
 const silenceMsMax = 10_000;
 /**
- * How long a request may take. A server that cannot reach Kafka must give up its rooms soon, because another one leads
+ * How long a request may take. A server that cannot reach Kafka must give up its classes soon, because another one leads
  * them by then.
  */
 const timeouts = {
@@ -28,7 +28,7 @@ const epochHeader = 'epoch';
 const utf8 = new TextEncoder();
 
 /**
- * The events of one room, in one partition. Works with any Kafka cluster.
+ * The events of one class, in one partition. Works with any Kafka cluster.
  *
  * Only the server that read the log last can append. `read` begins a new epoch: it writes a record without a value and
  * with a higher epoch than all records before it. Records after it with a lower epoch do not count. Each writer

@@ -1,7 +1,7 @@
 import type { LearnerView } from '../messages/server-messages.ts';
 import type { Assignment } from '../work/work-schemas.ts';
 import type { Grade, StepSource } from './grade.ts';
-import { type HandInWords, handInText, sourcesText } from './grade-words.ts';
+import { type SubmissionWords, sourcesText, submissionText } from './grade-words.ts';
 import type { GradeRows } from './gradebook.ts';
 import { roundPoints } from './round-points.ts';
 
@@ -16,11 +16,11 @@ type Label =
   | 'handedIn'
   | 'steps';
 
-export interface AssignmentGrading extends HandInWords {
+export interface AssignmentGrading extends SubmissionWords {
   readonly assignments: readonly Assignment[];
-  readonly labels: Readonly<Record<Label, string>> & HandInWords['labels'];
+  readonly labels: Readonly<Record<Label, string>> & SubmissionWords['labels'];
   /** Returns the title of the step `<lesson>#<step>`. */
-  titleOf(place: string): string;
+  titleOf(stepKey: string): string;
 }
 
 export function gradeIn(
@@ -32,7 +32,7 @@ export function gradeIn(
 
 const sumOf = (points: readonly number[]) => roundPoints(points.reduce((a, b) => a + b, 0));
 
-/** Returns a header and a row for each learner: the total, then points, lateness, hand-in and sources by assignment. */
+/** Returns a header and a row for each learner: the total, then points, lateness, submission and sources by assignment. */
 function assignmentRows(learners: readonly LearnerView[], grading: AssignmentGrading): GradeRows {
   const { assignments, labels } = grading;
   const header = [
@@ -53,7 +53,7 @@ function assignmentRows(learners: readonly LearnerView[], grading: AssignmentGra
       ...assignments.flatMap((assignment, at) => [
         grades[at]?.points ?? 0,
         grades[at]?.daysLate ?? 0,
-        handInText(assignment, grades[at], grading),
+        submissionText(assignment, grades[at], grading),
         sourcesText(grades[at], labels),
       ]),
     ];

@@ -15,14 +15,14 @@ export function resultsOf(learners: Iterable<LearnerView>): readonly StepResult[
   const sorted = [...learners].sort((a, b) => a.name.localeCompare(b.name));
   return sorted.flatMap(({ name, passed, verified, failure }) => {
     const failed = failure === null ? [] : [`${failure.lesson}#${failure.step}`];
-    const row = (place: string, result: StepResult['result']): StepResult => {
-      const [lesson = '', step = ''] = place.split('#');
-      const isVerified = result === 'passed' && verified.includes(place);
+    const row = (stepKey: string, result: StepResult['result']): StepResult => {
+      const [lesson = '', step = ''] = stepKey.split('#');
+      const isVerified = result === 'passed' && verified.includes(stepKey);
       return { name, lesson, step, result, source: isVerified ? 'verified' : 'reported' };
     };
     return [
-      ...passed.map((place) => row(place, 'passed')),
-      ...failed.map((place) => row(place, 'failed')),
+      ...passed.map((stepKey) => row(stepKey, 'passed')),
+      ...failed.map((stepKey) => row(stepKey, 'failed')),
     ];
   });
 }

@@ -16,8 +16,8 @@ export function withCurrentSteps(
 ): LearnerView {
   const stepOf = (lesson: string | null, step: string) =>
     currentStepId(step, lessons.find(({ id }) => id === lesson)?.formerSteps ?? {}) ?? step;
-  const placeOf = (place: string) => {
-    const [lesson = '', step = ''] = place.split('#');
+  const placeOf = (stepKey: string) => {
+    const [lesson = '', step = ''] = stepKey.split('#');
     return `${lesson}#${stepOf(lesson, step)}`;
   };
   const { lesson, step, failure } = learner;

@@ -6,7 +6,7 @@ import {
   MemoryBlobs,
   MemoryLog,
   type TestBrowser,
-  TestRoom,
+  TestClass,
 } from '../testing/test-classroom.ts';
 import type { Assignment } from '../work/work-schemas.ts';
 import { daysLate } from './days-late.ts';
@@ -92,7 +92,7 @@ class Term {
   };
   log = new MemoryLog();
   blobs = new MemoryBlobs();
-  room!: TestRoom;
+  room!: TestClass;
   instructor!: TestBrowser;
   readonly #random: SeededRandom;
   #starts = 0;
@@ -109,7 +109,7 @@ class Term {
     this.room?.classroom.close();
     this.#starts += 1;
     const options = { retentionMs: Number.POSITIVE_INFINITY };
-    this.room = await TestRoom.open(this.log, options, this.clock, {
+    this.room = await TestClass.open(this.log, options, this.clock, {
       blobs: this.blobs,
       seed: this.#starts,
     });
@@ -253,7 +253,7 @@ const actions: Readonly<Record<string, Action>> = {
     const { learner } = workOf(term, name);
     const [here, there] = [
       await term.room.own(),
-      await (await TestRoom.open(new MemoryLog(), {}, term.clock)).own(),
+      await (await TestClass.open(new MemoryLog(), {}, term.clock)).own(),
     ];
     for (const [from, to] of [
       [here, there],

@@ -1,6 +1,6 @@
 import { currentStepId, type FormerSteps } from '../../course/model/former-steps.ts';
+import type { LearnerState, Zone } from '../core/class-event.ts';
 import { deliveryOf } from '../platforms/activities.ts';
-import type { LearnerState, Zone } from '../room/class-event.ts';
 import type { Assignment, Submission } from '../work/work-schemas.ts';
 import { daysLate } from './days-late.ts';
 import type { Correction, Grade, StepSource } from './grade.ts';
@@ -35,35 +35,37 @@ interface Work {
 }
 
 /** Returns today's name of a step, which may have changed with an update of the course. */
-export function currentPlace(
-  place: string,
+export function currentStepKey(
+  stepKey: string,
   formerSteps: Readonly<Record<string, FormerSteps>>,
 ): string {
-  const at = place.indexOf('#');
-  const lesson = place.slice(0, at);
-  const step = currentStepId(place.slice(at + 1), formerSteps[lesson] ?? {});
-  return step === null ? place : `${lesson}#${step}`;
+  const at = stepKey.indexOf('#');
+  const lesson = stepKey.slice(0, at);
+  const step = currentStepId(stepKey.slice(at + 1), formerSteps[lesson] ?? {});
+  return step === null ? stepKey : `${lesson}#${step}`;
 }
 
-/** Returns the learner's grades in the assignments that have a result, a hand-in or the instructor's words. */
+/** Returns the learner's grades in the assignments that have a result, a submission or the instructor's words. */
 export function gradesOf(
   learner: LearnerState,
   { assignments, zone, launched }: GradedClass,
   formerSteps: Readonly<Record<string, FormerSteps>> = {},
 ): readonly Grade[] {
   if (assignments.size === 0) return [];
-  const current = (place: string) => currentPlace(place, formerSteps);
+  const current = (stepKey: string) => currentStepKey(stepKey, formerSteps);
   const results = resultsOf(learner, current);
-  const wronglyHelped = new Set(learner.wronglyHelped?.map((place) => results.get(current(place))));
+  const wronglyHelped = new Set(
+    learner.wronglyHelped?.map((stepKey) => results.get(current(stepKey))),
+  );
   return [...assignments.values()].flatMap((assignment) => {
     const stored = learner.submissions[assignment.id];
     const submission = stored ?? {};
     const rechecks = new Map(
-      Object.entries(submission.rechecks ?? {}).map(([place, each]) => [current(place), each]),
+      Object.entries(submission.rechecks ?? {}).map(([stepKey, each]) => [current(stepKey), each]),
     );
     const steps = assignment.steps
       .map(current)
-      .map((place) => ({ result: results.get(place), recheck: rechecks.get(place) }));
+      .map((stepKey) => ({ result: results.get(stepKey), recheck: rechecks.get(stepKey) }));
     if (stored === undefined && !steps.some(({ result }) => result)) return [];
     const work = { assignment, submission, steps, zone };
     const grade = gradeOf(work);
@@ -77,15 +79,15 @@ export function gradesOf(
 /** Returns the passed steps by their current names. */
 function resultsOf(
   learner: LearnerState,
-  current: (place: string) => string,
+  current: (stepKey: string) => string,
 ): ReadonlyMap<string, Result> {
   const results = new Map<string, Result>();
-  for (const place of learner.passed.toReversed()) {
-    results.set(current(place), { source: 'reported', atMs: learner.passedAtMs[place] ?? 0 });
+  for (const stepKey of learner.passed.toReversed()) {
+    results.set(current(stepKey), { source: 'reported', atMs: learner.passedAtMs[stepKey] ?? 0 });
   }
   for (const source of ['verified', 'helped'] as const) {
-    for (const place of learner[source]) {
-      const result = results.get(current(place));
+    for (const stepKey of learner[source]) {
+      const result = results.get(current(stepKey));
       if (result !== undefined) result.source = source;
     }
   }
@@ -108,7 +110,7 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
     if (step.result === undefined || source === 'afterClosing') return source;
     workedAtMs = Math.max(workedAtMs, step.result.atMs);
     if (!earnsPoints(source, assignment)) return source;
-    // A program is as late as its hand-in, also while a new hand-in waits for Re-check.
+    // A program is as late as its submission, also while a new submission waits for Re-check.
     const atMs = Math.max(step.result.atMs, step.recheck ? (handIn?.atMs ?? 0) : 0);
     gross += 1;
     if (0 < latePercent)
@@ -132,7 +134,7 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
     ),
     ...(recheck && { recheck }),
     comment,
-    handIn: handInOf(submission, workedAtMs),
+    handIn: latestSubmissionOf(submission, workedAtMs),
     ...(!handIn && withdrawnAtMs !== undefined && { withdrawnAtMs }),
   };
 }
@@ -154,7 +156,7 @@ function recheckStateOf(
   return results.length === 0 || results.some(({ isEarlier }) => isEarlier) ? 'waiting' : undefined;
 }
 
-function handInOf(submission: Submission, workedAtMs: number): Grade['handIn'] {
+function latestSubmissionOf(submission: Submission, workedAtMs: number): Grade['handIn'] {
   if (submission.handIn === undefined) return null;
   const { blob, atMs, isImported, digest } = submission.handIn;
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Grade } from './grade.ts';
-import { handInText } from './grade-words.ts';
+import { submissionText } from './grade-words.ts';
 
 const assignment = {
   id: 'a',
@@ -33,5 +33,5 @@ test.each<[Partial<Grade>, number, string]>([
   [{ handIn: { id: 'h', atMs: 7, isImported: true } }, 11, '7 (file)'],
 ])('a grade with %j at the time %i has the hand-in "%s"', (differences, nowMs, text) => {
   const grade = { ...begun, ...differences };
-  expect(handInText(assignment, grade, { labels, nowMs, timeOf: String })).toBe(text);
+  expect(submissionText(assignment, grade, { labels, nowMs, timeOf: String })).toBe(text);
 });

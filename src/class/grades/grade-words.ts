@@ -1,7 +1,7 @@
 import type { Assignment } from '../work/work-schemas.ts';
 import type { Grade, StepSource } from './grade.ts';
 
-export interface HandInWords {
+export interface SubmissionWords {
   readonly labels: Readonly<Record<'noHandIn' | 'overdue' | 'withdrawn' | 'fromFile', string>>;
   /** The server's time. */
   readonly nowMs: number;
@@ -25,7 +25,7 @@ export function deadlinesOf(
   return { dueAtMs: extended(dueAtMs), closesAtMs: extended(closesAtMs) };
 }
 
-/** Whether the due date has passed with open steps, no hand-in and no points from the instructor. */
+/** Whether the due date has passed with open steps, no submission and no points from the instructor. */
 export function isOverdue(
   assignment: Assignment,
   grade: Grade | undefined,
@@ -39,10 +39,10 @@ export function isOverdue(
 }
 
 /** Says whether and when the learner has handed in files. */
-export function handInText(
+export function submissionText(
   assignment: Assignment,
   grade: Grade | undefined,
-  { labels, nowMs, timeOf }: HandInWords,
+  { labels, nowMs, timeOf }: SubmissionWords,
 ): string {
   const { handIn, withdrawnAtMs } = grade ?? {};
   if (handIn) return timeOf(handIn.atMs) + (handIn.isImported ? ` (${labels.fromFile})` : '');

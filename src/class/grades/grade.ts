@@ -34,16 +34,16 @@ export interface Grade extends Partial<Delivery> {
   /** The points that lateness has cost. */
   readonly penalty?: number;
   readonly isOverridden: boolean;
-  /** Each begun day between the due date and the last new result or hand-in. */
+  /** Each begun day between the due date and the last new result or submission. */
   readonly daysLate: number;
-  /** The time of that result or hand-in. */
+  /** The time of that result or submission. */
   readonly workedAtMs?: number;
   readonly extendedToMs?: number;
   /** One for each step of the assignment. Null if it has not passed. */
   readonly sources: readonly (StepSource | null)[];
   /** What Re-check has found at each refuted step. */
   readonly findings: readonly string[];
-  /** `waiting`: this hand-in came after a Re-check. `unchecked`: the lab of the last Re-check failed. */
+  /** `waiting`: this submission came after a Re-check. `unchecked`: the lab of the last Re-check failed. */
   readonly recheck?: 'waiting' | 'unchecked';
   readonly comment: string;
   readonly corrections?: readonly Correction[];
@@ -58,6 +58,6 @@ export interface Grade extends Partial<Delivery> {
     readonly isAfterMark?: true | undefined;
     readonly mayWithdraw?: true;
   } | null;
-  /** When the learner withdrew the last hand-in. Missing if there is a newer one. */
+  /** When the learner withdrew the last submission. Missing if there is a newer one. */
   readonly withdrawnAtMs?: number;
 }

@@ -1,6 +1,6 @@
 import { readXlsx } from 'hucre/xlsx';
 import { expect, test } from 'vitest';
-import { lesson, TestRoom } from '../testing/test-classroom.ts';
+import { lesson, TestClass } from '../testing/test-classroom.ts';
 import { withCurrentSteps } from './current-steps.ts';
 import { gradebook } from './gradebook.ts';
 import { gradebookCsv, gradebookXlsx } from './gradebook-files.ts';
@@ -19,8 +19,8 @@ const labels = {
 };
 
 test('each person has a row, a renamed step counts once, and Show me is never verified', async () => {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
   await instructor.say({
     type: 'enrol',
     people: [
@@ -28,13 +28,13 @@ test('each person has a row, a renamed step counts once, and Show me is never ve
       { id: '008', name: '=1+1' },
     ],
   });
-  const wang = room.browser();
+  const wang = klass.browser();
   await wang.say({ type: 'sign-in', code: instructor.all('learner')[0]!.learner.personalCode });
-  room.cluster.done.add(`王伟 ${lesson}#b`).add(`王伟 ${lesson}#c`);
+  klass.cluster.done.add(`王伟 ${lesson}#b`).add(`王伟 ${lesson}#c`);
   await wang.say({ type: 'show-me', lesson, step: 'c' });
   for (const step of ['old', 'older', 'gone', 'b', 'c'])
     await wang.say({ type: 'checked', lesson, step, passed: true, found: '' });
-  const learners = (await room.teach())
+  const learners = (await klass.teach())
     .last('teaching')!
     .learners.map((each) => withCurrentSteps(each, lessons));
 

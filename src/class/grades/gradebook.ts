@@ -16,11 +16,11 @@ export interface Grading {
 /** Returns how the learner has passed the step `<lesson>#<step>`. Undefined if the learner has not. */
 export function sourceOf(
   { passed, helped, verified }: LearnerView,
-  place: string,
+  stepKey: string,
 ): Source | undefined {
-  if (!passed.includes(place)) return undefined;
-  if (helped.includes(place)) return 'helped';
-  return verified.includes(place) ? 'verified' : 'reported';
+  if (!passed.includes(stepKey)) return undefined;
+  if (helped.includes(stepKey)) return 'helped';
+  return verified.includes(stepKey) ? 'verified' : 'reported';
 }
 
 function sourcesIn({ id, steps }: ClassLesson, learner: LearnerView): (Source | undefined)[] {

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { lesson, TestRoom } from '../testing/test-classroom.ts';
+import { lesson, TestClass } from '../testing/test-classroom.ts';
 import { hardestSteps } from './hardest-steps.ts';
 
 test('the hardest step is the one at which the most learners failed or used Show me', async () => {
-  const room = await TestRoom.open();
-  const [ada, bo] = [await room.join('Ada'), await room.join('Bo')];
+  const klass = await TestClass.open();
+  const [ada, bo] = [await klass.join('Ada'), await klass.join('Bo')];
   const check = { type: 'checked', lesson, found: '' } as const;
   for (const passed of [false, false, false, true]) await ada.say({ ...check, step: 'a', passed });
   for (const step of ['a', 'easy']) await bo.say({ ...check, step, passed: true });
   await ada.say({ ...check, step: 'b', passed: false });
   await bo.say({ type: 'show-me', lesson, step: 'b' });
-  const { learners } = (await room.teach()).last('teaching')!;
+  const { learners } = (await klass.teach()).last('teaching')!;
   expect(hardestSteps(learners, 5)).toEqual([
     { place: `${lesson}#b`, tried: 2, struggled: 2, helped: 1 },
     { place: `${lesson}#a`, tried: 2, struggled: 1, helped: 0 },

@@ -14,8 +14,8 @@ export function stakesOf(
     const grade = grades.find((each) => each.assignment === id);
     const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
     if (countsHelped || (closesAtMs ?? nowMs) < nowMs) continue;
-    for (const [at, place] of steps.entries()) {
-      if (!grade?.sources[at]) stakes[place] = (stakes[place] ?? 0) + points / steps.length;
+    for (const [at, stepKey] of steps.entries()) {
+      if (!grade?.sources[at]) stakes[stepKey] = (stakes[stepKey] ?? 0) + points / steps.length;
     }
   }
   return stakes;

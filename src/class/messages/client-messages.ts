@@ -6,10 +6,10 @@ import {
   assignmentIdSchema as assignment,
   assignmentSchema,
   filesSchema,
-  handInFilesSchema,
   lessonIdSchema as lesson,
   marksChoiceSchema,
-  placeSchema,
+  stepKeySchema,
+  submittedFilesSchema,
   timeSchema,
 } from '../work/work-schemas.ts';
 
@@ -89,7 +89,7 @@ export const entryMessageSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('sign-in'), code: z.string().max(40) }),
   /**
    * For instructors and assistants. `seat` is an id that this tab keeps. It tells them apart, and is no secret. The
-   * owner also names a room. A class without a time zone takes that of its first instructor.
+   * owner also names a class. A class without a time zone takes that of its first instructor.
    */
   z.strictObject({
     type: z.literal('teach'),
@@ -148,8 +148,8 @@ export const learnerRequestSchema = z.discriminatedUnion('type', [
     files: filesSchema,
   }),
   z.strictObject({ type: z.literal('read-files'), lesson }),
-  z.strictObject({ type: z.literal('hand-in'), assignment, files: handInFilesSchema }),
-  /** Deletes the hand-in with this id, unless the instructor has imported or judged it. */
+  z.strictObject({ type: z.literal('hand-in'), assignment, files: submittedFilesSchema }),
+  /** Deletes the submission with this id, unless the instructor has imported or judged it. */
   z.strictObject({ type: z.literal('withdraw'), assignment, handIn: id }),
 ]);
 
@@ -215,7 +215,7 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
     comment: z.string().max(commentLengthMax),
   }),
   z.strictObject({ type: z.literal('read-hand-in'), learner: id, assignment }),
-  /** What the instructor's browser has found in the hand-in with this id. See the event `rechecked`. */
+  /** What the instructor's browser has found in the submission with this id. See the event `rechecked`. */
   z.strictObject({
     type: z.literal('recheck'),
     learner: id,
@@ -224,24 +224,24 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
     results: z
       .array(
         z.strictObject({
-          place: placeSchema,
+          place: stepKeySchema,
           passed: z.boolean().nullable(),
           found: z.string().max(250),
         }),
       )
       .max(100),
-    superseded: z.array(placeSchema).max(100).optional(),
+    superseded: z.array(stepKeySchema).max(100).optional(),
   }),
-  /** `replaces` is the id of the hand-in that the instructor has agreed to replace. */
+  /** `replaces` is the id of the submission that the instructor has agreed to replace. */
   z.strictObject({
     type: z.literal('import-hand-in'),
     learner: id,
     assignment,
     replaces: id.nullable(),
     savedAtMs: timeSchema,
-    passed: z.array(placeSchema).max(500),
-    helped: z.array(placeSchema).max(500),
-    files: handInFilesSchema,
+    passed: z.array(stepKeySchema).max(500),
+    helped: z.array(stepKeySchema).max(500),
+    files: submittedFilesSchema,
   }),
   /** The result is the text of the backup. */
   z.strictObject({ type: z.literal('back-up') }),
@@ -255,15 +255,15 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('time-zone'), name: timeZoneSchema.refine(isTimeZone) }),
 ]);
 
-/** What only the server's owner may ask for. Each is about the room of the connection. */
+/** What only the server's owner may ask for. Each is about the class of the connection. */
 export const ownerMessageSchema = z.discriminatedUnion('type', [
-  /** Adds a room. The result is its number. */
+  /** Adds a class. The result is its number. */
   z.strictObject({ type: z.literal('add-class') }),
   z.strictObject({ type: z.literal('name-class'), title: z.string().max(80) }),
   z.strictObject({ type: z.literal('archive'), isArchived: z.boolean() }),
   /** Gives the class's instructors a new link, and disconnects them. */
   z.strictObject({ type: z.literal('reset-link') }),
-  /** Replaces the server's learning platforms. Only for room 0. */
+  /** Replaces the server's learning platforms. Only for class 0. */
   z.strictObject({ type: z.literal('platforms'), platforms: z.array(platformSchema).max(20) }),
   /** Adds another class's assignment. It never replaces an earlier copy. */
   z.strictObject({ type: z.literal('copy-assignment'), assignment: assignmentSchema }),

@@ -1,4 +1,4 @@
-/** A restart of the server or the move of a room ends within these attempts. */
+/** A restart of the server or the move of a class ends within these attempts. */
 const quickAttempts = 25;
 
 /**

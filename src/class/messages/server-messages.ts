@@ -77,7 +77,7 @@ export interface HintView {
 }
 
 /** What instructors know about the class itself. */
-export interface RoomView {
+export interface ClassOverview {
   /** Empty until the owner names the class. */
   readonly title: string;
   readonly isArchived: boolean;
@@ -179,7 +179,7 @@ export type ServerMessage =
   | { readonly type: 'admitted' }
   | {
       readonly type: 'teaching';
-      readonly room: RoomView;
+      readonly room: ClassOverview;
       readonly learners: readonly LearnerView[];
       /** Opens the projector's page, which can change nothing. */
       readonly observerToken: string;
@@ -209,7 +209,7 @@ export type ServerMessage =
   /** For a learner: the own grades. */
   | { readonly type: 'grades'; readonly grades: readonly Grade[] }
   | { readonly type: 'left'; readonly learner: string }
-  | { readonly type: 'room'; readonly room: RoomView }
+  | { readonly type: 'room'; readonly room: ClassOverview }
   /** For observers: the join code has changed. */
   | { readonly type: 'code'; readonly code: string }
   | { readonly type: 'answered' }

@@ -1,7 +1,7 @@
-import type { LearnerView, RoomView, ServerMessage } from '../messages/server-messages.ts';
+import type { ClassOverview, LearnerView, ServerMessage } from '../messages/server-messages.ts';
 
 const withoutCode = (learner: LearnerView): LearnerView => ({ ...learner, personalCode: '' });
-const withoutKeys = (room: RoomView): RoomView => ({ ...room, launchKeys: {} });
+const withoutKeys = (overview: ClassOverview): ClassOverview => ({ ...overview, launchKeys: {} });
 
 /** Removes the secrets with which an assistant could act as a learner or as an instructor. */
 export function withoutSecrets(message: ServerMessage): ServerMessage {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lesson, MemoryLog, type TestBrowser, TestRoom } from '../testing/test-classroom.ts';
+import { lesson, MemoryLog, type TestBrowser, TestClass } from '../testing/test-classroom.ts';
 
 const people = [
   { id: '007', name: '王伟' },
@@ -7,21 +7,21 @@ const people = [
 ];
 const pass = { type: 'checked', lesson, step: 'read', passed: true, found: '' } as const;
 
-async function learnersOf(room: TestRoom) {
-  return (await room.teach()).last('teaching')!.learners;
+async function learnersOf(klass: TestClass) {
+  return (await klass.teach()).last('teaching')!.learners;
 }
 
 async function enrolled() {
   const log = new MemoryLog();
-  const room = await TestRoom.open(log, { retentionMs: Number.POSITIVE_INFINITY });
+  const room = await TestClass.open(log, { retentionMs: Number.POSITIVE_INFINITY });
   const instructor = await room.teach();
   await instructor.say({ type: 'enrol', people });
   const [first, second] = await learnersOf(room);
   return { log, room, instructor, first: first!, second: second! };
 }
 
-async function signIn(room: TestRoom, code: string): Promise<TestBrowser> {
-  const browser = room.browser();
+async function signIn(klass: TestClass, code: string): Promise<TestBrowser> {
+  const browser = klass.browser();
   await browser.say({ type: 'sign-in', code });
   return browser;
 }
@@ -32,7 +32,7 @@ test('namesakes keep their own results and users over a holiday, and a name open
   const { log, room, first, second } = await enrolled();
   await (await signIn(room, first.personalCode)).say(pass);
   await room.scheduler.advance(60 * 86_400_000);
-  const later = await TestRoom.open(log, { retentionMs: Number.POSITIVE_INFINITY }, room.clock);
+  const later = await TestClass.open(log, { retentionMs: Number.POSITIVE_INFINITY }, room.clock);
   const one = (await signIn(later, first.personalCode.toLowerCase().replaceAll('-', '－'))).last(
     'joined',
   );
@@ -96,7 +96,7 @@ test('a removed learner comes back with results and topics; an erased one leaves
   expect((await signIn(room, first.personalCode)).last('joined')).toBeUndefined();
   expect([room.cluster.cuts, room.cluster.calls]).toEqual([[first.id], []]);
   await room.scheduler.advance(60_000);
-  const later = await TestRoom.open(log);
+  const later = await TestClass.open(log);
   const successor = await later.teach();
   await successor.say({ type: 'restore', learner: first.id });
   expect(later.classroom.learnerOf(tokenOf(browser))).toMatchObject({ passed: [`${lesson}#read`] });
@@ -106,18 +106,18 @@ test('a removed learner comes back with results and topics; an erased one leaves
 });
 
 test('a renamed learner keeps the user, and gets the results of a duplicate', async () => {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
-  const { learner, personalCode } = (await room.join('Ada')).last('joined')!;
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
+  const { learner, personalCode } = (await klass.join('Ada')).last('joined')!;
   await instructor.say({ type: 'rename', learner, person: { id: '1', name: 'Lovelace' } });
-  await (await room.join('Ada')).say(pass);
+  await (await klass.join('Ada')).say(pass);
   await instructor.say({ type: 'merge', learner: instructor.idOf('Ada 2'), into: learner });
-  expect((await signIn(room, personalCode)).last('joined')).toMatchObject({
+  expect((await signIn(klass, personalCode)).last('joined')).toMatchObject({
     name: 'Lovelace',
     user: 'ada',
     passed: [`${lesson}#read`],
   });
-  expect(await learnersOf(room)).toHaveLength(1);
+  expect(await learnersOf(klass)).toHaveLength(1);
 });
 
 test('a request is confirmed only after the log has it, and a refusal has its cause', async () => {
@@ -138,40 +138,40 @@ test('a request is confirmed only after the log has it, and a refusal has its ca
 });
 
 test('Show me is recorded, except for a step that the learner has passed before', async () => {
-  const room = await TestRoom.open();
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open();
+  const ada = await klass.join('Ada');
   await ada.say(pass);
   for (const step of ['read', 'write', 'write']) await ada.say({ type: 'show-me', lesson, step });
-  expect(await learnersOf(room)).toMatchObject([{ helped: [`${lesson}#write`] }]);
+  expect(await learnersOf(klass)).toMatchObject([{ helped: [`${lesson}#write`] }]);
 });
 
 test('merged results do not expire with the older entry', async () => {
   const dayMs = 86_400_000;
-  const room = await TestRoom.open(new MemoryLog(), { retentionMs: 3 * dayMs });
-  const instructor = await room.teach();
-  await room.join('Ada');
-  await room.scheduler.advance(2 * dayMs);
-  await (await room.join('Bo')).say(pass);
+  const klass = await TestClass.open(new MemoryLog(), { retentionMs: 3 * dayMs });
+  const instructor = await klass.teach();
+  await klass.join('Ada');
+  await klass.scheduler.advance(2 * dayMs);
+  await (await klass.join('Bo')).say(pass);
   await instructor.say({
     type: 'merge',
     learner: instructor.idOf('Bo'),
     into: instructor.idOf('Ada'),
   });
-  await room.scheduler.advance(2 * dayMs);
-  expect(await learnersOf(room)).toMatchObject([{ name: 'Ada', passed: [`${lesson}#read`] }]);
+  await klass.scheduler.advance(2 * dayMs);
+  expect(await learnersOf(klass)).toMatchObject([{ name: 'Ada', passed: [`${lesson}#read`] }]);
 });
 
 test('a learner who joined by name takes the place of a merged roster entry', async () => {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
-  const { learner: into, personalCode } = (await room.join('Ada')).last('joined')!;
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
+  const { learner: into, personalCode } = (await klass.join('Ada')).last('joined')!;
   await instructor.say({ type: 'enrol', people: [{ id: '007', name: 'Lovelace' }] });
   await instructor.say({ type: 'merge', learner: instructor.idOf('Lovelace'), into });
-  expect((await signIn(room, personalCode)).last('joined')).toMatchObject({
+  expect((await signIn(klass, personalCode)).last('joined')).toMatchObject({
     isEnrolled: true,
     user: 'ada',
   });
-  expect(await learnersOf(room)).toMatchObject([{ id: into, number: '007' }]);
+  expect(await learnersOf(klass)).toMatchObject([{ id: into, number: '007' }]);
 });
 
 test('a namesake without a number does not take the match of a later row', async () => {

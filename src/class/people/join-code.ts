@@ -41,19 +41,19 @@ export function positionsIn(code: string): readonly number[] {
   return Array.from(normalized(code), (symbol) => alphabet.indexOf(symbol));
 }
 
-/** A code can begin with the number of its room. A Chinese keyboard types the dot as 。 */
-const roomPrefix = /^\s*(\d{1,2})[.。]/;
+/** A code can begin with the number of its class. A Chinese keyboard types the dot as 。 */
+const classPrefix = /^\s*(\d{1,2})[.。]/;
 
-/** Returns the room that a code names. Undefined if it names none. */
-export function roomNamedIn(code: string): number | undefined {
-  const [, room] = roomPrefix.exec(code.normalize('NFKC')) ?? [];
-  return room === undefined ? undefined : Number(room);
+/** Returns the class that a code names. Undefined if it names none. */
+export function classNamedIn(code: string): number | undefined {
+  const [, klass] = classPrefix.exec(code.normalize('NFKC')) ?? [];
+  return klass === undefined ? undefined : Number(klass);
 }
 
 function normalized(code: string): string {
   return code
     .normalize('NFKC')
-    .replace(roomPrefix, '')
+    .replace(classPrefix, '')
     .toUpperCase()
     .replaceAll(/[\s\p{Pd}_]/gu, '');
 }

@@ -1,4 +1,4 @@
-import type { LearnerState } from '../room/class-event.ts';
+import type { LearnerState } from '../core/class-event.ts';
 import { joinSubmissions } from '../work/submission-changes.ts';
 
 /**
@@ -9,16 +9,16 @@ export function joinWork(learner: LearnerState, from: LearnerState): readonly st
   const both = [learner, from];
   const helpedAtMs: Record<string, number> = {};
   const forgiven: string[] = [];
-  for (const place of new Set([...learner.helped, ...from.helped])) {
-    const shownAtMs = Math.min(...both.map((each) => whenShown(each, place)));
-    if (both.some((each) => whenPassedAlone(each, place) <= shownAtMs)) forgiven.push(place);
-    else helpedAtMs[place] = shownAtMs;
+  for (const stepKey of new Set([...learner.helped, ...from.helped])) {
+    const shownAtMs = Math.min(...both.map((each) => whenShown(each, stepKey)));
+    if (both.some((each) => whenPassedAlone(each, stepKey) <= shownAtMs)) forgiven.push(stepKey);
+    else helpedAtMs[stepKey] = shownAtMs;
   }
   learner.helped = Object.keys(helpedAtMs);
   learner.helpedAtMs = helpedAtMs;
   const passed = [...new Set([...learner.passed, ...from.passed])];
   learner.passedAtMs = Object.fromEntries(
-    passed.map((place) => [place, Math.min(...both.map((each) => whenPassed(each, place)))]),
+    passed.map((stepKey) => [stepKey, Math.min(...both.map((each) => whenPassed(each, stepKey)))]),
   );
   learner.passed = passed;
   learner.verified = [...new Set([...learner.verified, ...from.verified])];
@@ -33,16 +33,16 @@ export function joinWork(learner: LearnerState, from: LearnerState): readonly st
 
 const never = Number.POSITIVE_INFINITY;
 
-function whenPassed({ passed, passedAtMs }: LearnerState, place: string): number {
-  return passed.includes(place) ? (passedAtMs[place] ?? 0) : never;
+function whenPassed({ passed, passedAtMs }: LearnerState, stepKey: string): number {
+  return passed.includes(stepKey) ? (passedAtMs[stepKey] ?? 0) : never;
 }
 
-function whenPassedAlone(learner: LearnerState, place: string): number {
-  return learner.helped.includes(place) ? never : whenPassed(learner, place);
+function whenPassedAlone(learner: LearnerState, stepKey: string): number {
+  return learner.helped.includes(stepKey) ? never : whenPassed(learner, stepKey);
 }
 
 /** Without a recorded time, takes the latest one that is likely. */
-function whenShown(learner: LearnerState, place: string): number {
-  if (!learner.helped.includes(place)) return never;
-  return learner.helpedAtMs?.[place] ?? learner.passedAtMs[place] ?? learner.seenAtMs;
+function whenShown(learner: LearnerState, stepKey: string): number {
+  if (!learner.helped.includes(stepKey)) return never;
+  return learner.helpedAtMs?.[stepKey] ?? learner.passedAtMs[stepKey] ?? learner.seenAtMs;
 }

@@ -1,5 +1,10 @@
-import type { ClassEvent, LearnerState } from '../room/class-event.ts';
-import { withChange, withMarks, withoutHandIn, withRecheck } from '../work/submission-changes.ts';
+import type { ClassEvent, LearnerState } from '../core/class-event.ts';
+import {
+  withChange,
+  withMarks,
+  withoutSubmission,
+  withRecheck,
+} from '../work/submission-changes.ts';
 import { adopt } from '../work/transferred-work.ts';
 import type { Assignment, MarksChoice, StoredBlob } from '../work/work-schemas.ts';
 import { joinWork } from './join-work.ts';
@@ -133,10 +138,10 @@ export class Learners {
   }
 }
 
-/** Returns the learner's edited files and hand-ins. */
+/** Returns the learner's edited files and submissions. */
 export function blobsOf({ saved, submissions }: LearnerState): readonly StoredBlob[] {
-  const handIns = Object.values(submissions).flatMap(({ handIn }) => handIn?.blob ?? []);
-  return [...Object.values(saved), ...handIns];
+  const submitted = Object.values(submissions).flatMap(({ handIn }) => handIn?.blob ?? []);
+  return [...Object.values(saved), ...submitted];
 }
 
 function merge(learner: LearnerState, from: LearnerState, isOfEarlierRelease: boolean): void {
@@ -162,7 +167,7 @@ function changeWork(learner: LearnerState, event: WorkEvent): void {
     const old = submissions[event.assignment] ?? {};
     if (event.type === 'submitted') submissions[event.assignment] = withChange(old, event.change);
     else if (event.type === 'rechecked') submissions[event.assignment] = withRecheck(old, event);
-    else submissions[event.assignment] = withoutHandIn(old, event.atMs);
+    else submissions[event.assignment] = withoutSubmission(old, event.atMs);
   }
 }
 
@@ -173,15 +178,15 @@ function importResults(
 ): void {
   const blank = { passed: [], passedAtMs: {}, helped: [], helpedAtMs: {}, submissions: {} };
   const target = isMerged ? { ...learner, ...blank } : learner;
-  for (const place of helped) help(target, place, savedAtMs);
-  for (const place of passed) pass(target, place, savedAtMs);
+  for (const stepKey of helped) help(target, stepKey, savedAtMs);
+  for (const stepKey of passed) pass(target, stepKey, savedAtMs);
   if (isMerged) joinWork(learner, target);
 }
 
-function pass({ passed, passedAtMs }: LearnerState, place: string, atMs: number): void {
-  if (passed.includes(place) || passedMax <= passed.length) return;
-  passed.push(place);
-  passedAtMs[place] = atMs;
+function pass({ passed, passedAtMs }: LearnerState, stepKey: string, atMs: number): void {
+  if (passed.includes(stepKey) || passedMax <= passed.length) return;
+  passed.push(stepKey);
+  passedAtMs[stepKey] = atMs;
 }
 
 function tokenHashesOf({ tokenHash, deviceHashes }: LearnerState): readonly string[] {
@@ -306,11 +311,11 @@ function change(
 }
 
 /** Looking at the solution of a step that is already passed changes nothing. */
-function help(learner: LearnerState, place: string, atMs: number): void {
+function help(learner: LearnerState, stepKey: string, atMs: number): void {
   const { passed, helped } = learner;
-  if (passed.includes(place) || helped.includes(place) || passedMax <= helped.length) return;
-  helped.push(place);
-  learner.helpedAtMs = { ...learner.helpedAtMs, [place]: atMs };
+  if (passed.includes(stepKey) || helped.includes(stepKey) || passedMax <= helped.length) return;
+  helped.push(stepKey);
+  learner.helpedAtMs = { ...learner.helpedAtMs, [stepKey]: atMs };
 }
 
 function check(learner: LearnerState, event: ClassEvent & { readonly type: 'checked' }): void {

@@ -1,6 +1,6 @@
+import type { LearnerState } from '../core/class-event.ts';
+import type { HostedClass } from '../core/hosted-class.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
-import type { LearnerState } from '../room/class-event.ts';
-import type { Room } from '../room/room.ts';
 import { backUp, checkedBackup, signedOut, storeFiles } from '../work/backup.ts';
 import { learnerIn, tellSaved } from '../work/saved-files.ts';
 import { adopt, withOrigins } from '../work/transferred-work.ts';
@@ -11,32 +11,32 @@ import { remove, restore } from './removal.ts';
 // Another server may lead the other class, so the owner's page carries the learner over as a backup of one person.
 // The old class keeps the learner as removed. A move that fails halfway therefore loses nothing.
 
-/** Removes the learner first, so that no later work is left behind. Call it in the room's turn. */
-export async function moveOut(room: Room, id: string): Promise<string> {
-  if (learnerIn(room, id).isWaiting) throw new RejectedError('unknown-learner');
-  await remove(room, id, { isMoved: true });
-  return await backUp(room, [learnerIn(room, id)]);
+/** Removes the learner first, so that no later work is left behind. Call it in the class's turn. */
+export async function moveOut(klass: HostedClass, id: string): Promise<string> {
+  if (learnerIn(klass, id).isWaiting) throw new RejectedError('unknown-learner');
+  await remove(klass, id, { isMoved: true });
+  return await backUp(klass, [learnerIn(klass, id)]);
 }
 
-/** Adds the learner, or adds the work to the learner with the same student number. Call it in the room's turn. */
-export async function moveIn(room: Room, text: string): Promise<void> {
+/** Adds the learner, or adds the work to the learner with the same student number. Call it in the class's turn. */
+export async function moveIn(klass: HostedClass, text: string): Promise<void> {
   const backup = checkedBackup(text);
   const [moved, ...others] = backup.learners;
   if (moved === undefined || 0 < others.length) throw new RejectedError('invalid');
-  const { learners, settings } = room.state;
+  const { learners, settings } = klass.state;
   const known =
     learners.get(moved.id) ??
     [...learners.all].find(({ number }) => number !== '' && number === moved.number);
   const isFull =
-    Math.min(settings.learnersMax, room.options.learnersMax) <= learners.present.length;
+    Math.min(settings.learnersMax, klass.options.learnersMax) <= learners.present.length;
   if (isFull && known?.isRemoved !== false) throw new RejectedError('full');
-  await storeFiles(room, backup);
+  await storeFiles(klass, backup);
   // A learner who comes back brings a newer version of what this class has kept.
   const isBack = known?.id === moved.id && known.isRemoved;
-  const brought = submissionsHere(room, signedOut(moved), backup.assignments);
+  const brought = submissionsHere(klass, signedOut(moved), backup.assignments);
   const state = {
     ...signedOut(moved),
-    ...userStemHere(room, moved),
+    ...userStemHere(klass, moved),
     submissions: isBack ? withLeftBehind(brought, known) : brought,
     isRemoved: false,
     question: null,
@@ -49,14 +49,14 @@ export async function moveIn(room: Room, text: string): Promise<void> {
   if (known?.isRemoved && known.isMoved && !isBack) {
     const saved = { ...known.saved, ...state.saved };
     const submissions = { ...known.submissions, ...state.submissions };
-    await room.record({ type: 'learner', state: { ...known, saved, submissions } });
+    await klass.record({ type: 'learner', state: { ...known, saved, submissions } });
   }
-  await room.record(
+  await klass.record(
     known && !isBack ? { type: 'moved-in', learner: id, state } : { type: 'learner', state },
   );
-  await restore(room, id);
-  tellSaved(room, id);
-  await room.files.dropUnused(blobs);
+  await restore(klass, id);
+  tellSaved(klass, id);
+  await klass.files.dropUnused(blobs);
 }
 
 /** Adds this class's work on the assignments that the other class has deleted meanwhile. */
@@ -75,14 +75,14 @@ function withLeftBehind(
 }
 
 /** A namesake in this class must not share the learner's Kafka user. With a space in its stem, a user name gets the id. */
-function userStemHere({ state }: Room, moved: LearnerState): { readonly userStem?: string } {
+function userStemHere({ state }: HostedClass, moved: LearnerState): { readonly userStem?: string } {
   const stemOf = ({ name, userStem = name }: LearnerState) => userStem.toLowerCase();
   const others = [...state.learners.all].filter(({ id }) => id !== moved.id);
   return others.map(stemOf).includes(stemOf(moved)) ? { userStem: `${stemOf(moved)} ` } : {};
 }
 
 function submissionsHere(
-  { state }: Room,
+  { state }: HostedClass,
   learner: LearnerState,
   theirs: readonly Assignment[],
 ): LearnerState['submissions'] {

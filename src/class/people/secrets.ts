@@ -1,8 +1,8 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../../base/hex.ts';
-import type { LearnerState } from '../room/class-event.ts';
-import { tokenFor } from '../room/room-address.ts';
+import { tokenFor } from '../core/class-address.ts';
+import type { LearnerState } from '../core/class-event.ts';
 import { personalCodeFrom } from './join-code.ts';
 
 const utf8 = new TextEncoder();
@@ -14,13 +14,13 @@ export function hashOf(token: string): string {
 
 /** Derives personal codes from the instructor's token. So they can be printed again, and the log does not hold them. */
 export class PersonalCodes {
-  readonly #room: number;
+  readonly #classNumber: number;
   readonly #key: Uint8Array;
   /** A reset replaces the learner's state, and with it the entry here. */
   readonly #known = new WeakMap<LearnerState, string>();
 
-  constructor(room: number, instructorToken: string) {
-    this.#room = room;
+  constructor(classNumber: number, instructorToken: string) {
+    this.#classNumber = classNumber;
     this.#key = utf8.encode(instructorToken);
   }
 
@@ -31,8 +31,8 @@ export class PersonalCodes {
   }
 
   #derive({ id, codeEpoch, restoredCode }: LearnerState): string {
-    if (restoredCode !== undefined) return tokenFor(this.#room, restoredCode);
+    if (restoredCode !== undefined) return tokenFor(this.#classNumber, restoredCode);
     const bytes = hmac(sha256, this.#key, utf8.encode(`personal code ${id} ${codeEpoch}`));
-    return tokenFor(this.#room, personalCodeFrom(bytes));
+    return tokenFor(this.#classNumber, personalCodeFrom(bytes));
   }
 }

@@ -1,4 +1,4 @@
-import type { LearnerState } from '../room/class-event.ts';
+import type { LearnerState } from '../core/class-event.ts';
 
 /**
  * Replaces a learner's texts with the equal ones in `known`, and adds new ones to it. All learners name the same steps,

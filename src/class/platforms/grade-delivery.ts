@@ -1,5 +1,5 @@
 import type { Disposable } from '../../base/disposable.ts';
-import type { Room } from '../room/room.ts';
+import type { HostedClass } from '../core/hosted-class.ts';
 import type { Activity } from '../work/work-schemas.ts';
 import { activitiesOf, scoreFor, scoreKeyOf } from './activities.ts';
 import { PlatformError } from './platform-schemas.ts';
@@ -10,7 +10,7 @@ const retryMs = { first: 30_000, max: 3_600_000 };
 
 /** Sends changed grades to the learning platforms, one at a time. Tries again until a platform accepts each. */
 export class GradeDelivery {
-  readonly #room: Room;
+  readonly #class: HostedClass;
   /** The learners whose grades may have changed. */
   readonly #changed = new Set<string>();
   /** By learner, assignment and activity. Without a timer, the pause is over. */
@@ -21,16 +21,16 @@ export class GradeDelivery {
   #timer: Disposable | undefined;
   #isClosed = false;
 
-  constructor(room: Room) {
-    this.#room = room;
+  constructor(klass: HostedClass) {
+    this.#class = klass;
   }
 
   /** Looks at a learner's grades soon. */
   look(learner: string): void {
-    if (this.#isClosed || this.#room.state.learners.get(learner)?.platformUser === undefined)
+    if (this.#isClosed || this.#class.state.learners.get(learner)?.platformUser === undefined)
       return;
     this.#changed.add(learner);
-    this.#timer ??= this.#room.ports.scheduler.after(settleMs, () => void this.#run());
+    this.#timer ??= this.#class.ports.scheduler.after(settleMs, () => void this.#run());
   }
 
   close(): void {
@@ -42,8 +42,8 @@ export class GradeDelivery {
   async #run(): Promise<void> {
     for (const learner of this.#changed) {
       this.#changed.delete(learner);
-      for (const assignment of [...this.#room.state.assignments.keys()]) {
-        // If the log fails, the room closes. Its next leader sends the grade again.
+      for (const assignment of [...this.#class.state.assignments.keys()]) {
+        // If the log fails, the class closes. Its next leader sends the grade again.
         if (!this.#isClosed) await this.#deliver(learner, assignment).catch(() => undefined);
       }
     }
@@ -59,27 +59,27 @@ export class GradeDelivery {
       else this.#retries.delete(key);
       if (outcome === activity) continue;
       if (!outcome?.failure || outcome.failure !== activity.failure)
-        await this.#room.inTurn(() => this.#store(learner, assignment, [activity, outcome]));
+        await this.#class.inTurn(() => this.#store(learner, assignment, [activity, outcome]));
     }
   }
 
   #activities(learner: string, assignment: string): readonly Activity[] {
-    const { submissions, isRemoved } = this.#room.state.learners.get(learner) ?? {};
+    const { submissions, isRemoved } = this.#class.state.learners.get(learner) ?? {};
     return isRemoved ? [] : activitiesOf(submissions?.[assignment] ?? {});
   }
 
   /** Returns the activity's new state. Undefined if the platform has replaced it with a later one. */
   async #send(id: string, assignmentId: string, activity: Activity): Promise<Activity | undefined> {
-    const room = this.#room;
-    const learner = room.state.learners.get(id);
-    const assignment = room.state.assignments.get(assignmentId);
+    const klass = this.#class;
+    const learner = klass.state.learners.get(id);
+    const assignment = klass.state.assignments.get(assignmentId);
     const grade =
-      learner && room.views.gradesOf(learner).find((each) => each.assignment === assignmentId);
+      learner && klass.views.gradesOf(learner).find((each) => each.assignment === assignmentId);
     const score = assignment && grade && scoreFor(activity, grade, assignment);
     if (!score) return activity;
     const { link } = activity;
     try {
-      await room.ports.host.sendScore(link, score);
+      await klass.ports.host.sendScore(link, score);
       return { link, delivered: scoreKeyOf(grade, assignment), attempt: grade.handIn?.id };
     } catch (error) {
       const isLatest = this.#activities(id, assignmentId).at(-1)?.link === link;
@@ -98,8 +98,8 @@ export class GradeDelivery {
     const known = this.#activities(learner, assignment);
     if (known.length === 0) return;
     const activities = known.flatMap((each) => (each.link === before.link ? (after ?? []) : each));
-    await this.#room.record({ type: 'submitted', learner, assignment, change: { activities } });
-    this.#room.tell.about(learner);
+    await this.#class.record({ type: 'submitted', learner, assignment, change: { activities } });
+    this.#class.tell.about(learner);
   }
 
   #retryLater(key: string, learner: string): void {
@@ -108,7 +108,7 @@ export class GradeDelivery {
       retryMs.max,
       2 * (this.#retries.get(key)?.pauseMs ?? retryMs.first / 2),
     );
-    const timer = this.#room.ports.scheduler.after(pauseMs, () => {
+    const timer = this.#class.ports.scheduler.after(pauseMs, () => {
       this.#retries.set(key, { pauseMs });
       this.look(learner);
     });

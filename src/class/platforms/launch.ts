@@ -1,7 +1,7 @@
+import type { HostedClass } from '../core/hosted-class.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import { cleanDisplayName, visibleText } from '../people/display-name.ts';
 import { hashOf } from '../people/secrets.ts';
-import type { Room } from '../room/room.ts';
 import type { Assignment } from '../work/work-schemas.ts';
 import { activitiesOf } from './activities.ts';
 import type { Launch } from './platform-schemas.ts';
@@ -17,49 +17,55 @@ export interface LaunchedLearner {
   readonly lesson: string;
 }
 
-export function assignmentWithKey(room: Room, key: string): Assignment | undefined {
+export function assignmentWithKey(klass: HostedClass, key: string): Assignment | undefined {
   const hash = hashOf(key);
-  return [...room.state.assignments.values()].find(
-    ({ id }) => hashOf(room.views.launchKeyOf(id)) === hash,
+  return [...klass.state.assignments.values()].find(
+    ({ id }) => hashOf(klass.views.launchKeyOf(id)) === hash,
   );
 }
 
 /**
  * Signs in a platform's user. Returns undefined if this class has no assignment with the launch's key. Rejects with
- * RejectedError. Call it in the room's turn.
+ * RejectedError. Call it in the class's turn.
  */
-export async function launch(room: Room, given: Launch): Promise<LaunchedLearner | undefined> {
-  const assignment = assignmentWithKey(room, given.key);
+export async function launch(
+  klass: HostedClass,
+  given: Launch,
+): Promise<LaunchedLearner | undefined> {
+  const assignment = assignmentWithKey(klass, given.key);
   if (assignment === undefined) return undefined;
-  if (room.state.isArchived) throw new RejectedError('unknown-assignment');
-  const learner = await findOrEnrol(room, given);
-  const token = room.newToken();
-  await room.record({
+  if (klass.state.isArchived) throw new RejectedError('unknown-assignment');
+  const learner = await findOrEnrol(klass, given);
+  const token = klass.newToken();
+  await klass.record({
     type: 'signed-in',
     learner,
     tokenHash: hashOf(token),
-    atMs: room.ports.clock.nowMs(),
+    atMs: klass.ports.clock.nowMs(),
   });
   const { link } = given;
-  const known = activitiesOf(room.state.learners.get(learner)?.submissions[assignment.id] ?? {});
+  const known = activitiesOf(klass.state.learners.get(learner)?.submissions[assignment.id] ?? {});
   const isKnown = known.some(
     (each) => each.link.lineItem === link?.lineItem && each.link.subject === link.subject,
   );
-  const isFirst = !room.state.launched.has(assignment.id);
+  const isFirst = !klass.state.launched.has(assignment.id);
   if (link !== undefined && !isKnown) {
     const change = { activities: [...known, { link }].slice(-activitiesMax) };
-    await room.record({ type: 'submitted', learner, assignment: assignment.id, change });
+    await klass.record({ type: 'submitted', learner, assignment: assignment.id, change });
     // The grades of the others are now missing from the platform.
     if (isFirst)
-      room.members.tell('instructor', { type: 'learners', learners: room.views.learners() });
+      klass.members.tell('instructor', { type: 'learners', learners: klass.views.learners() });
   }
-  room.tell.about(learner);
+  klass.tell.about(learner);
   return { token, assignment: assignment.id, lesson: assignment.steps[0]?.split('#')[0] ?? '' };
 }
 
 /** A name proves nothing, so only the platform's id or the student number finds a learner. */
-async function findOrEnrol(room: Room, { issuer, subject, ...person }: Launch): Promise<string> {
-  const { learners, settings } = room.state;
+async function findOrEnrol(
+  klass: HostedClass,
+  { issuer, subject, ...person }: Launch,
+): Promise<string> {
+  const { learners, settings } = klass.state;
   const platformUser = JSON.stringify([issuer, subject]);
   const number = visibleText(person.number.normalize('NFKC')).slice(0, 40);
   const all = [...learners.present, ...learners.all];
@@ -68,15 +74,15 @@ async function findOrEnrol(room: Room, { issuer, subject, ...person }: Launch): 
     all.find((each) => each.platformUser === platformUser) ??
     (numbered?.platformUser === undefined ? numbered : undefined);
   if (known?.isRemoved) throw new RejectedError('unknown-learner');
-  const learner = known?.id ?? room.newId();
+  const learner = known?.id ?? klass.newId();
   if (known === undefined) {
-    if (Math.min(settings.learnersMax, room.options.learnersMax) <= learners.present.length)
+    if (Math.min(settings.learnersMax, klass.options.learnersMax) <= learners.present.length)
       throw new RejectedError('full');
     const name = cleanDisplayName(person.name) ?? `LTI user ${visibleText(subject).slice(0, 12)}`;
-    const atMs = room.ports.clock.nowMs();
-    await room.record({ type: 'enrolled', learner, name, number: numbered ? '' : number, atMs });
+    const atMs = klass.ports.clock.nowMs();
+    await klass.record({ type: 'enrolled', learner, name, number: numbered ? '' : number, atMs });
   }
   if (known?.platformUser !== platformUser)
-    await room.record({ type: 'launched', learner, platformUser });
+    await klass.record({ type: 'launched', learner, platformUser });
   return learner;
 }

@@ -32,7 +32,7 @@ export interface Score {
   readonly pointsMax: number;
   readonly comment: string;
   readonly isCommentNew: boolean;
-  /** Only a new hand-in is an attempt. A passed step or a mark is none. */
+  /** Only a new submission is an attempt. A passed step or a mark is none. */
   readonly isNewAttempt: boolean;
   readonly isComplete: boolean;
   /** When the learner did the work, which may be long before it is marked. */

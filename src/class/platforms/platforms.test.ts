@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { lesson, MemoryLog, TestRoom } from '../testing/test-classroom.ts';
+import { lesson, MemoryLog, TestClass } from '../testing/test-classroom.ts';
 import type { Score } from './platform-schemas.ts';
 
 async function openCourse(log = new MemoryLog()) {
-  const room = await TestRoom.open(log);
+  const room = await TestClass.open(log);
   const instructor = await room.teach();
   const steps = [`${lesson}#a`, `${lesson}#b`];
   await instructor.ask({
@@ -61,7 +61,7 @@ test('a grade that does not arrive is shown and sent again, also after a restart
   ]);
   room.classroom.close();
 
-  const next = await TestRoom.open(log);
+  const next = await TestClass.open(log);
   const scores: Score[] = [];
   next.sendScore = async (score) => void scores.push(score);
   const again = await next.teach();

@@ -10,10 +10,10 @@ import { Admin } from '../../kafka/client/admin/admin.ts';
 import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 import { BrokerDirectory } from '../cluster/broker-directory.ts';
 import { clusterUserOf } from '../cluster/cluster-user.ts';
+import type { ClassCluster, ClassLearner, DiskListener } from '../core/class-ports.ts';
 import { holdsFor } from '../grades/verify.ts';
 import type { BrokerView } from '../messages/server-messages.ts';
 import { RateLimit } from '../people/rate-limit.ts';
-import type { ClassCluster, ClassLearner, DiskListener } from '../room/room-ports.ts';
 import { type ClassBrokers, startOwnBrokers } from './class-brokers.ts';
 import { ClassUsers } from './class-users.ts';
 import { topicSizes } from './topic-sizes.ts';
@@ -148,8 +148,8 @@ export class BridgedCluster implements ClassCluster {
     });
   }
 
-  async verify(learner: ClassLearner, place: string): Promise<boolean> {
-    const checks = this.#options.verifiedSteps[place];
+  async verify(learner: ClassLearner, stepKey: string): Promise<boolean> {
+    const checks = this.#options.verifiedSteps[stepKey];
     if (checks === undefined) return false;
     // After a restart, results that were made offline arrive while the brokers still start.
     await this.#turn;

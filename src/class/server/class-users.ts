@@ -29,7 +29,7 @@ import {
   scramMechanismOf,
 } from '../../kafka/protocol/sasl/scram.ts';
 import { clusterUserOf, sharedPrefix } from '../cluster/cluster-user.ts';
-import type { ClassLearner } from '../room/room-ports.ts';
+import type { ClassLearner } from '../core/class-ports.ts';
 
 const defaultMechanism = scramMechanismOf('SCRAM-SHA-256') as ScramMechanism;
 /** Every connection of a learner logs in. PBKDF2 in JavaScript would block the server when a class connects at once. */

@@ -27,8 +27,8 @@ async function openSchool() {
   };
   const teach = (link: string, room?: number) =>
     first({ type: 'teach', token: link, seat: 's', name: '', room });
-  const codeOf = async (room: number) => {
-    const entered = await teach(token, room);
+  const codeOf = async (classNumber: number) => {
+    const entered = await teach(token, classNumber);
     return entered?.type === 'teaching' ? entered.room.code : '';
   };
   return { served, token, joinCode, owners, links, first, teach, codeOf };
@@ -81,11 +81,13 @@ test('codes and tokens lead to their own class, also after a restart', async () 
   const inSecond = { name: 'Ada', title: '大数据 2 班' };
   expect(await first({ type: 'resume', token })).toMatchObject(inSecond);
   expect(await first({ type: 'sign-in', code: personalCode })).toMatchObject(inSecond);
-  for (const room of ['', '1.', '77.']) {
-    expect(await first({ type: 'resume', token: token.replace('2.', room) })).toEqual(refused);
-    expect(await first({ type: 'sign-in', code: personalCode.replace('2.', room) })).toMatchObject({
-      reason: 'wrong-code',
-    });
+  for (const klass of ['', '1.', '77.']) {
+    expect(await first({ type: 'resume', token: token.replace('2.', klass) })).toEqual(refused);
+    expect(await first({ type: 'sign-in', code: personalCode.replace('2.', klass) })).toMatchObject(
+      {
+        reason: 'wrong-code',
+      },
+    );
   }
 });
 
@@ -151,7 +153,7 @@ test('after a restart, the terminal’s link of a class is the one that has repl
   const shared = {
     bootstrapServers: kafka.bootstrapServers,
     url: 'http://127.0.0.1',
-    roomCount: 2,
+    initialClassCount: 2,
   };
   const { ownerToken } = await served.start({ shared });
   const owner = await served.enter({ type: 'own', token: ownerToken, room: 1 });

@@ -5,17 +5,17 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { parseJson } from '../../base/parse-json.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
 import type { Classroom } from '../classroom.ts';
-import type { Rooms } from '../event-log/rooms.ts';
+import type { ClassLearner } from '../core/class-ports.ts';
+import type { Classes } from '../event-log/classes.ts';
 import { entryMessageSchema } from '../messages/client-messages.ts';
 import { Lobby } from '../people/lobby.ts';
-import type { ClassLearner } from '../room/room-ports.ts';
 import type { BridgedCluster } from './class-cluster.ts';
 import { forward } from './forward-socket.ts';
 import { clientAddress } from './trusted-proxies.ts';
 
 export interface SocketsOptions {
-  readonly rooms: Rooms;
-  /** The class's Kafka clusters by room. */
+  readonly rooms: Classes;
+  /** The class's Kafka clusters by class. */
   readonly clusters: ReadonlyMap<number, BridgedCluster>;
   readonly learnersMax: number;
   /** What only the servers of this cluster know. */
@@ -55,7 +55,7 @@ const pathPattern = /\/classroom(?:\/kafka\/(\d{1,5}))?$/;
 /** The proof of a server that forwards a browser's connection, and the browser's address. */
 const forwardedHeader = 'classroom-forwarded';
 
-/** The WebSockets of a server. The first message tells the room. Another server may lead it. */
+/** The WebSockets of a server. The first message tells the class. Another server may lead it. */
 export class ClassroomSockets {
   readonly #options: SocketsOptions;
   readonly #lobby: Lobby;
@@ -125,7 +125,7 @@ export class ClassroomSockets {
       if (isBinary) return socket.close(unsupportedData, 'text only');
       const { rooms } = this.#options;
       const first = String(data);
-      const room = rooms.roomOf(
+      const room = rooms.classOf(
         port === undefined
           ? entryMessageSchema.safeParse(parseJson(first)).data
           : { type: 'resume', token: first },
@@ -162,9 +162,13 @@ export class ClassroomSockets {
     this.#options.clusters.get(room)?.accept(socket, port, learner);
   }
 
-  /** Connects a browser with the server that leads its room. */
-  #forward({ socket, path, address, isForwarded, entered }: Visitor, room: number, first: string) {
-    const leader = this.#options.rooms.leaderOf(room);
+  /** Connects a browser with the server that leads its class. */
+  #forward(
+    { socket, path, address, isForwarded, entered }: Visitor,
+    classNumber: number,
+    first: string,
+  ) {
+    const leader = this.#options.rooms.leaderOf(classNumber);
     // Two servers may disagree for a moment. They must not forward in circles.
     if (leader === undefined || isForwarded) {
       return socket.close(tryAgainLater, 'another server takes over');

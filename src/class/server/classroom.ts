@@ -10,8 +10,8 @@ import type { FormerSteps } from '../../course/model/former-steps.ts';
 import type { VerifiedSteps } from '../../course/model/state-checks.ts';
 import { withSecurityFiles } from '../../kafka/client/connection/security-files.ts';
 import { startKafka } from '../../kafka/embedded/start-kafka.ts';
-import { Rooms, type RoomsPorts } from '../event-log/rooms.ts';
-import { linkTokenFor } from '../room/room-address.ts';
+import { linkTokenFor } from '../core/class-address.ts';
+import { Classes, type ClassesPorts } from '../event-log/classes.ts';
 import { classSizeMax } from '../work/work-limits.ts';
 import { type ClassBrokers, namedBrokers } from './class-brokers.ts';
 import { BridgedCluster } from './class-cluster.ts';
@@ -24,7 +24,7 @@ export interface ClassroomServerOptions {
   readonly folder: string;
   /** By default, a broker in this process stores the events in `folder`. */
   readonly shared?: SharedCluster | undefined;
-  /** An existing cluster for the class in the first room, from `readClusterConfig`. By default, ours starts. */
+  /** An existing cluster for the class in the first class, from `readClusterConfig`. By default, ours starts. */
   readonly cluster?: ClassBrokers | undefined;
   /** The steps that the server checks itself, as in the site's `verified-steps.json`. */
   readonly verifiedSteps?: VerifiedSteps;
@@ -51,15 +51,15 @@ export interface SharedCluster {
   /** All servers need the same secret. By default, it is the instructor's token in `folder`. */
   readonly secret?: string | undefined;
   /** The number of classes that can run at the same time. The default is 1. */
-  readonly roomCount?: number;
+  readonly initialClassCount?: number;
 }
 
 export interface RunningClassroom {
-  /** The join code of the first room. Empty if another server leads it. */
+  /** The join code of the first class. Empty if another server leads it. */
   readonly joinCode: string;
-  /** Opens every class, and adds classes. With one room, it is also that room's instructor's token. */
+  /** Opens every class, and adds classes. With one class, it is also that class's instructor's token. */
   readonly ownerToken: string;
-  /** One for each room with which the server starts. For a room that another server leads, it is the first link's. */
+  /** One for each class with which the server starts. For a class that another server leads, it is the first link's. */
   readonly instructorTokens: readonly string[];
   /** The addresses of all servers that share the cluster. */
   readonly servers: readonly string[];
@@ -89,22 +89,24 @@ export async function openClassroom(
   const kafka =
     shared === undefined ? await startKafka({ folder: join(folder, 'kafka') }) : undefined;
   const clusters = new Map<number, BridgedCluster>();
-  const clusterOf = (room: number) => {
-    const place =
-      room === 0 ? { folder, named: options.cluster } : { folder: join(folder, `room-${room}`) };
-    const cluster = new BridgedCluster(ports, { ...place, verifiedSteps, diskMb });
-    clusters.set(room, cluster);
+  const clusterOf = (classNumber: number) => {
+    const stepKey =
+      classNumber === 0
+        ? { folder, named: options.cluster }
+        : { folder: join(folder, `room-${classNumber}`) };
+    const cluster = new BridgedCluster(ports, { ...stepKey, verifiedSteps, diskMb });
+    clusters.set(classNumber, cluster);
     return cluster;
   };
   const warn = (message: string) => void process.stderr.write(`${message}\n`);
   const { tool, sendScore } = ltiIn(folder);
-  const rooms = await Rooms.open(
+  const rooms = await Classes.open(
     { ...ports, clusterOf, warn, sendScore },
     {
       bootstrapServers: shared?.bootstrapServers ?? kafka?.bootstrapServers ?? '',
       topic: 'classroom',
       retentionMs: retentionDays * dayMs,
-      roomCount: shared?.roomCount ?? 1,
+      initialClassCount: shared?.initialClassCount ?? 1,
       url: shared?.url,
       secret,
       learnersMax,
@@ -135,7 +137,7 @@ export async function openClassroom(
 /** Most servers have no platform, so the tool and its library are loaded when one calls. */
 function ltiIn(
   folder: string,
-): { tool(): Promise<LtiTool> } & Required<Pick<RoomsPorts, 'sendScore'>> {
+): { tool(): Promise<LtiTool> } & Required<Pick<ClassesPorts, 'sendScore'>> {
   let loading: Promise<LtiTool> | undefined;
   const tool = () => {
     loading ??= import('./lti/lti-tool.ts').then(
@@ -147,22 +149,24 @@ function ltiIn(
 }
 
 function runningClassroom(
-  rooms: Rooms,
+  classes: Classes,
   secret: string,
   close: () => Promise<void>,
 ): RunningClassroom {
-  const { roomCount } = rooms;
-  const instructorTokens = Array.from({ length: roomCount }, (_, room) =>
-    roomCount === 1 ? secret : (rooms.classroom(room)?.linkToken ?? linkTokenFor(room, secret, 0)),
+  const { initialClassCount } = classes;
+  const instructorTokens = Array.from({ length: initialClassCount }, (_, classNumber) =>
+    initialClassCount === 1
+      ? secret
+      : (classes.classroom(classNumber)?.linkToken ?? linkTokenFor(classNumber, secret, 0)),
   );
   return {
     ownerToken: secret,
     instructorTokens,
     get joinCode() {
-      return rooms.classroom(0)?.joinCode ?? '';
+      return classes.classroom(0)?.joinCode ?? '';
     },
     get servers() {
-      return rooms.servers;
+      return classes.servers;
     },
     close,
   };

@@ -12,9 +12,9 @@ import { resultsOf, toCsv } from '../grades/class-results.ts';
 import type { LearnerView } from '../messages/server-messages.ts';
 import { classBootstrap } from '../testing/cluster-class.ts';
 import { ServedClass } from '../testing/served-class.ts';
-import { TestRoom } from '../testing/test-classroom.ts';
+import { TestClass } from '../testing/test-classroom.ts';
 import { tunnelNetwork } from '../testing/tunnel-network.ts';
-import { readHandInFile } from '../work/hand-in-file.ts';
+import { readHomeworkFile } from '../work/homework-file.ts';
 
 /** The tokens in the links of the stored test class. */
 const tokens = {
@@ -125,18 +125,18 @@ test('the classes of release f787ccfa keep their grades, and the one correction 
   await served.stop();
 });
 
-test('a backup and a hand-in file of release f787ccfa open', async () => {
+test('a backup and a submission file of release f787ccfa open', async () => {
   const stored = unpack(new ServedClass().folder, 'f787ccfa');
-  const room = await TestRoom.open();
+  const klass = await TestClass.open();
   const text = readFileSync(join(stored, 'backup-monday.json'), 'utf8');
-  expect(await (await room.own()).ask({ type: 'restore-backup', text })).toBe('stored');
-  const { learners } = (await room.teach()).last('teaching')!;
+  expect(await (await klass.own()).ask({ type: 'restore-backup', text })).toBe('stored');
+  const { learners } = (await klass.teach()).last('teaching')!;
   expect(totalsOf(learners)).toEqual(totalsIn(join(stored, 'expected-monday.csv')));
   // That backup no longer says how the earlier Re-check ended.
   const waiting = learners.filter(({ grades }) =>
     grades.some(({ recheck }) => recheck === 'waiting'),
   );
   expect(waiting.map(({ name }) => name)).toEqual(['Nora Quill', '=1+1']);
-  const handIn = readHandInFile(readFileSync(join(stored, 'hand-in-pia.json'), 'utf8'));
-  expect(handIn).toMatchObject({ number: '0041600', name: 'Pia Lindqvist' });
+  const submission = readHomeworkFile(readFileSync(join(stored, 'hand-in-pia.json'), 'utf8'));
+  expect(submission).toMatchObject({ number: '0041600', name: 'Pia Lindqvist' });
 });

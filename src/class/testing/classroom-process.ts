@@ -9,7 +9,9 @@ const { CLASSROOM_BOOTSTRAP_SERVERS: bootstrapServers, CLASSROOM_SECRET: secret 
 const server = createServer((_, response) => response.writeHead(404).end());
 const url = `http://127.0.0.1:${port}`;
 const shared =
-  bootstrapServers === undefined ? undefined : { bootstrapServers, url, secret, roomCount: 2 };
+  bootstrapServers === undefined
+    ? undefined
+    : { bootstrapServers, url, secret, initialClassCount: 2 };
 const config = process.env['CLASSROOM_CLUSTER_CONFIG'];
 const cluster = config === undefined ? undefined : await readClusterConfig(config);
 await once(server.listen(Number(port), '127.0.0.1'), 'listening');

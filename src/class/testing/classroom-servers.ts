@@ -1,8 +1,8 @@
 import { sleep } from '../../base/scheduler.ts';
 import type { TestCluster } from '../../kafka/testing/cluster.ts';
-import { Rooms } from '../event-log/rooms.ts';
+import { instructorTokenFor } from '../core/class-address.ts';
+import { Classes } from '../event-log/classes.ts';
 import type { EntryMessage } from '../messages/client-messages.ts';
-import { instructorTokenFor } from '../room/room-address.ts';
 import { PausableScheduler } from './pausable-scheduler.ts';
 import { lesson, RecordedCluster, TestBrowser } from './test-classroom.ts';
 
@@ -12,26 +12,26 @@ const patienceMs = 10_000;
 
 export interface TestServer {
   readonly url: string;
-  readonly rooms: Rooms;
+  readonly rooms: Classes;
   readonly scheduler: PausableScheduler;
 }
 
 /** Classroom servers on machines of their own, which share a Kafka cluster in virtual time. */
 export class ClassroomServers {
   readonly cluster: TestCluster;
-  readonly roomCount: number;
+  readonly initialClassCount: number;
   readonly warnings: string[] = [];
   readonly #servers = new Map<string, TestServer>();
   /** Servers that browsers cannot reach. */
   readonly #gone = new Set<string>();
 
-  constructor(cluster: TestCluster, roomCount: number) {
+  constructor(cluster: TestCluster, initialClassCount: number) {
     this.cluster = cluster;
-    this.roomCount = roomCount;
+    this.initialClassCount = initialClassCount;
   }
 
   async start(machine: string): Promise<TestServer> {
-    const { roomCount } = this;
+    const { initialClassCount } = this;
     const seed = 10 + this.#servers.size;
     const ports = this.cluster.client(machine, seed);
     const scheduler = new PausableScheduler(ports.scheduler);
@@ -39,9 +39,9 @@ export class ClassroomServers {
     const clusterOf = () => new RecordedCluster();
     const url = `http://${machine}`;
     const options = { topic: 'classroom', retentionMs: 86_400_000, learnersMax: 1_000 };
-    const rooms = await Rooms.open(
+    const rooms = await Classes.open(
       { ...ports, scheduler, warn, clusterOf },
-      { ...options, bootstrapServers: this.cluster.bootstrap, url, roomCount, secret },
+      { ...options, bootstrapServers: this.cluster.bootstrap, url, initialClassCount, secret },
     );
     const server = { url, rooms, scheduler };
     this.#servers.set(url, server);
@@ -68,33 +68,37 @@ export class ClassroomServers {
     this.#gone.delete(server.url);
   }
 
-  /** Connects a browser with the class in a room, by way of any server that it can reach. */
-  connect(room: number): TestBrowser | undefined {
+  /** Connects a browser with the class in a class, by way of any server that it can reach. */
+  connect(classNumber: number): TestBrowser | undefined {
     for (const { url, rooms } of this.#servers.values()) {
       if (this.#gone.has(url)) continue;
-      const leader = this.#servers.get(rooms.leaderOf(room) ?? '');
+      const leader = this.#servers.get(rooms.leaderOf(classNumber) ?? '');
       const isForwarded = leader !== undefined && !this.#gone.has(leader.url);
-      const there = isForwarded ? leader.rooms.classroom(room) : undefined;
-      const classroom = rooms.classroom(room) ?? there;
+      const there = isForwarded ? leader.rooms.classroom(classNumber) : undefined;
+      const classroom = rooms.classroom(classNumber) ?? there;
       if (classroom !== undefined) return new TestBrowser(classroom, '10.0.0.1');
     }
     return undefined;
   }
 
-  teach(room: number): Promise<TestBrowser> {
-    const token = instructorTokenFor(room, secret, this.roomCount);
-    return this.enter(room, { type: 'teach', token, seat: 'seat', name: '' });
+  teach(classNumber: number): Promise<TestBrowser> {
+    const token = instructorTokenFor(classNumber, secret, this.initialClassCount);
+    return this.enter(classNumber, { type: 'teach', token, seat: 'seat', name: '' });
   }
 
-  async join(room: number, name: string): Promise<ReturningLearner> {
-    const code = (await this.teach(room)).last('teaching')?.room.code ?? '';
-    return new ReturningLearner(this, room, await this.enter(room, { type: 'join', code, name }));
+  async join(classNumber: number, name: string): Promise<ReturningLearner> {
+    const code = (await this.teach(classNumber)).last('teaching')?.room.code ?? '';
+    return new ReturningLearner(
+      this,
+      classNumber,
+      await this.enter(classNumber, { type: 'join', code, name }),
+    );
   }
 
   /** Tries until a server lets the browser in. */
-  async enter(room: number, entry: EntryMessage): Promise<TestBrowser> {
+  async enter(classNumber: number, entry: EntryMessage): Promise<TestBrowser> {
     for (;;) {
-      const browser = this.connect(room);
+      const browser = this.connect(classNumber);
       await browser?.say(entry).catch(() => undefined);
       if (browser !== undefined && 0 < browser.received.length) return browser;
       await sleep(this.cluster.scheduler, 100);
@@ -105,13 +109,13 @@ export class ClassroomServers {
 /** A learner whose browser repeats a check until a server has stored it. */
 export class ReturningLearner {
   readonly #servers: ClassroomServers;
-  readonly #room: number;
+  readonly #classNumber: number;
   readonly #token: string;
   #browser: TestBrowser;
 
-  constructor(servers: ClassroomServers, room: number, browser: TestBrowser) {
+  constructor(servers: ClassroomServers, classNumber: number, browser: TestBrowser) {
     this.#servers = servers;
-    this.#room = room;
+    this.#classNumber = classNumber;
     this.#browser = browser;
     this.#token = browser.last('joined')?.token ?? '';
   }
@@ -125,7 +129,7 @@ export class ReturningLearner {
       await Promise.race([saying, sleep(scheduler, patienceMs)]);
       if (this.#browser.all('stored').some((stored) => stored.id === id)) return;
       const entry = { type: 'resume', token: this.#token } as const;
-      this.#browser = await this.#servers.enter(this.#room, entry);
+      this.#browser = await this.#servers.enter(this.#classNumber, entry);
     }
   }
 }

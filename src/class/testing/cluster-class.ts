@@ -8,7 +8,7 @@ import {
   ClusterProcesses,
   type ClusterProcessesOptions,
 } from '../../testing/processes/cluster-processes.ts';
-import type { RoomView } from '../messages/server-messages.ts';
+import type { ClassOverview } from '../messages/server-messages.ts';
 import { ReturningClient } from './returning-client.ts';
 import { tunnelNetwork } from './tunnel-network.ts';
 
@@ -34,7 +34,7 @@ export class ClusterClass {
     this.instructor = new ReturningClient(origin, { type: 'teach', token, seat: 's', name: '' });
   }
 
-  get room(): RoomView | undefined {
+  get room(): ClassOverview | undefined {
     return this.instructor.received.findLast((each) => 'room' in each)?.room;
   }
 

@@ -49,22 +49,22 @@ export class LoadClass {
       readonly watched: number;
     },
   ): Promise<LoadClass> {
-    const room = new LoadClass(origin);
-    await room.#teach(options.instructorToken);
+    const klass = new LoadClass(origin);
+    await klass.#teach(options.instructorToken);
     const startedAtMs = performance.now();
     await Promise.all(
       Array.from({ length: options.learners }, async (_, number) => {
         await new Promise((resolve) => setTimeout(resolve, Math.random() * joinWithinMs));
-        await room.#join(number);
+        await klass.#join(number);
       }),
     );
-    room.joinedAfterMs = performance.now() - startedAtMs;
+    klass.joinedAfterMs = performance.now() - startedAtMs;
     // The instructor hears of the last learner a moment later, and needs the id to ask for the screen.
-    while (room.#ids.size < options.learners && room.failures === 0) await sleep(10);
-    for (const learner of room.#learners) room.#actLater(learner);
-    room.#leadLater();
-    room.#watch(options.watched);
-    return room;
+    while (klass.#ids.size < options.learners && klass.failures === 0) await sleep(10);
+    for (const learner of klass.#learners) klass.#actLater(learner);
+    klass.#leadLater();
+    klass.#watch(options.watched);
+    return klass;
   }
 
   async close(): Promise<void> {

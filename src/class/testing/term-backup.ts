@@ -1,5 +1,5 @@
 import type { IndexedLesson } from '../../package/server/built-site.ts';
-import { TestRoom } from './test-classroom.ts';
+import { TestClass } from './test-classroom.ts';
 
 const weeks = 16;
 /** About 4 KB, as the programs of the lessons. */
@@ -13,15 +13,15 @@ export async function termBackup(
   lessons: readonly IndexedLesson[],
   learnerCount: number,
 ): Promise<string> {
-  const room = await TestRoom.open();
-  const instructor = await room.teach();
+  const klass = await TestClass.open();
+  const instructor = await klass.teach();
   const assigned = lessons.slice(0, weeks);
   for (const [week, { id, steps }] of assigned.entries()) {
-    const places = steps.map((step) => `${id}#${step.id}`);
+    const stepKeys = steps.map((step) => `${id}#${step.id}`);
     const assignment = {
       id: `${week}`,
       title: `Week ${week}`,
-      steps: places,
+      steps: stepKeys,
       points: 10,
       dueAtMs: null,
       countsHelped: false,
@@ -30,10 +30,10 @@ export async function termBackup(
   }
   instructor.disconnect();
   for (let number = 0; number < learnerCount; number += 1) {
-    const learner = await room.join(`Learner ${number}`);
+    const learner = await klass.join(`Learner ${number}`);
     for (const [week, { id: lesson, steps }] of lessons.entries()) {
       // Stays below the limit for messages.
-      room.clock.advance(5_000);
+      klass.clock.advance(5_000);
       for (const { id: step } of steps) {
         await learner.say({
           type: 'checked',
@@ -52,9 +52,9 @@ export async function termBackup(
     if (0 < learner.closed.length) throw new Error(learner.closed.join());
     learner.disconnect();
   }
-  const grader = await room.teach();
+  const grader = await klass.teach();
   for (const { id: learner } of grader.last('teaching')?.learners ?? []) {
-    room.clock.advance(5_000);
+    klass.clock.advance(5_000);
     for (const week of assigned.keys())
       await grader.ask({
         type: 'grade',

@@ -3,12 +3,12 @@ import { VirtualClock } from '../../base/host/virtual/virtual-clock.ts';
 import { VirtualScheduler } from '../../base/host/virtual/virtual-scheduler.ts';
 import { Classroom } from '../classroom.ts';
 import { clusterUserOf } from '../cluster/cluster-user.ts';
+import type { ClassEvent, EventLog } from '../core/class-event.ts';
+import type { ClassCluster, ClassLearner, ClassOptions } from '../core/class-ports.ts';
 import type { ClientMessage, RequestMessage } from '../messages/client-messages.ts';
 import { framesOf } from '../messages/long-message.ts';
 import type { ServerMessage } from '../messages/server-messages.ts';
 import type { GradeLink, Score } from '../platforms/platform-schemas.ts';
-import type { ClassEvent, EventLog } from '../room/class-event.ts';
-import type { ClassCluster, ClassLearner, RoomOptions } from '../room/room-ports.ts';
 import type { BlobStore, StoredBlob } from '../work/work-schemas.ts';
 
 export const instructorToken = 'the-instructor';
@@ -58,8 +58,8 @@ export class RecordedCluster implements ClassCluster {
   readonly userOf = clusterUserOf;
   /** The steps whose results are in the cluster, as `<name> <place>`. */
   readonly done = new Set<string>();
-  async verify({ name }: ClassLearner, place: string): Promise<boolean> {
-    return this.done.has(`${name} ${place}`);
+  async verify({ name }: ClassLearner, stepKey: string): Promise<boolean> {
+    return this.done.has(`${name} ${stepKey}`);
   }
   async setBroker(): Promise<void> {
     this.calls.push('broker');
@@ -87,7 +87,7 @@ interface Surroundings {
 }
 
 /** A class in virtual time. */
-export class TestRoom {
+export class TestClass {
   readonly clock: VirtualClock;
   readonly scheduler: VirtualScheduler;
   readonly cluster = new RecordedCluster();
@@ -99,7 +99,7 @@ export class TestRoom {
 
   private constructor(
     log: EventLog,
-    options: Partial<RoomOptions>,
+    options: Partial<ClassOptions>,
     clock: VirtualClock,
     { blobs = new MemoryBlobs(), seed = 4 }: Surroundings,
   ) {
@@ -107,7 +107,7 @@ export class TestRoom {
     this.blobs = blobs;
     this.scheduler = new VirtualScheduler(clock);
     const { scheduler, cluster } = this;
-    const address = { room: 0, roomCount: 1 };
+    const address = { room: 0, initialClassCount: 1 };
     const host = {
       classCount: 1,
       addClass: () => Promise.resolve(1),
@@ -129,13 +129,13 @@ export class TestRoom {
 
   static async open(
     log: EventLog = new MemoryLog(),
-    options: Partial<RoomOptions> = {},
+    options: Partial<ClassOptions> = {},
     clock = new VirtualClock(),
     surroundings: Surroundings = {},
-  ): Promise<TestRoom> {
-    const room = new TestRoom(log, options, clock, surroundings);
-    await room.classroom.open();
-    return room;
+  ): Promise<TestClass> {
+    const klass = new TestClass(log, options, clock, surroundings);
+    await klass.classroom.open();
+    return klass;
   }
 
   browser(address = '10.0.0.1'): TestBrowser {

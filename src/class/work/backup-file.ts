@@ -4,12 +4,12 @@ import {
   readCheckedFile,
   writeCheckedFile,
 } from '../../course/model/checked-file.ts';
+import { learnerSchema, zoneSchema } from '../core/class-event.ts';
 import { isTimeZone } from '../grades/days-late.ts';
 import { settingsSchema } from '../messages/client-messages.ts';
 import { blobsOf } from '../people/learners.ts';
-import { learnerSchema, zoneSchema } from '../room/class-event.ts';
-import { assignmentsMax, handInBytesMax, jsonBytes } from './work-limits.ts';
-import { assignmentSchema, filesSchema, handInFilesSchema } from './work-schemas.ts';
+import { assignmentsMax, jsonBytes, submissionBytesMax } from './work-limits.ts';
+import { assignmentSchema, filesSchema, submittedFilesSchema } from './work-schemas.ts';
 
 const format = 'brokerlab-class-backup';
 
@@ -27,8 +27,8 @@ const backupSchema = z.strictObject({
       }),
     )
     .max(10_000),
-  /** Edited files and hand-ins, by the ids in `learners`. */
-  blobs: z.record(z.string(), z.union([filesSchema, handInFilesSchema])),
+  /** Edited files and submissions, by the ids in `learners`. */
+  blobs: z.record(z.string(), z.union([filesSchema, submittedFilesSchema])),
 });
 
 export type Backup = z.infer<typeof backupSchema>;
@@ -43,7 +43,7 @@ export function readBackup(text: string): Backup {
   const { learners, blobs } = backup;
   // Each becomes one record.
   const isWhole =
-    [...learners, ...Object.values(blobs)].every((each) => jsonBytes(each) <= handInBytesMax) &&
+    [...learners, ...Object.values(blobs)].every((each) => jsonBytes(each) <= submissionBytesMax) &&
     learners.flatMap(blobsOf).every(({ id }) => Object.hasOwn(blobs, id));
   if (!isWhole) throw new CheckedFileError('damaged');
   return backup;

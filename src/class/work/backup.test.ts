@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { lesson, MemoryLog, TestRoom } from '../testing/test-classroom.ts';
+import { lesson, MemoryLog, TestClass } from '../testing/test-classroom.ts';
 import { type Backup, readBackup, writeBackup } from './backup-file.ts';
-import { backupBytesMax, handInBytesMax } from './work-limits.ts';
+import { backupBytesMax, submissionBytesMax } from './work-limits.ts';
 
 const files = { worker1: { '/home/learner/a.ts': 'text' } };
 const assignment = {
@@ -15,7 +15,7 @@ const assignment = {
 
 /** A locked class with an assignment. Ada has signed in at home too, saved a file and submitted it. */
 async function openClass() {
-  const room = await TestRoom.open();
+  const room = await TestClass.open();
   const [instructor, ada, home] = [await room.teach(), await room.join('Ada'), room.browser()];
   await (await room.own()).ask({ type: 'name-class', title: 'Autumn' });
   await home.say({ type: 'sign-in', code: ada.last('joined')!.personalCode });
@@ -32,7 +32,7 @@ async function openClass() {
 }
 
 async function restore(backup: Backup, log = new MemoryLog()) {
-  const room = await TestRoom.open(log);
+  const room = await TestClass.open(log);
   const owner = await room.own();
   const outcome = await owner.ask({ type: 'restore-backup', text: writeBackup(backup) });
   return { room, owner, outcome, log };
@@ -94,7 +94,7 @@ test('restored files are found under the ids that the new store has given them',
 
 test.for([
   ['is missing', undefined],
-  ['is too large', { worker1: { '/a': 'x'.repeat(handInBytesMax) } }],
+  ['is too large', { worker1: { '/a': 'x'.repeat(submissionBytesMax) } }],
 ])('a backup with a file that %s changes nothing', async ([, content]) => {
   const { backup } = await openClass();
   backup.blobs[backup.learners[0].saved[lesson].id] = content;
@@ -104,26 +104,26 @@ test.for([
 
 test.for(['a learner', 'an assignment'])('a class that has %s refuses a backup', async (what) => {
   const text = writeBackup((await openClass()).backup);
-  const room = await TestRoom.open();
-  if (what === 'a learner') await room.join('Bo');
-  else await (await room.teach()).ask({ type: 'assign', assignment });
-  expect(await (await room.own()).ask({ type: 'restore-backup', text })).toBe('conflict');
+  const klass = await TestClass.open();
+  if (what === 'a learner') await klass.join('Bo');
+  else await (await klass.teach()).ask({ type: 'assign', assignment });
+  expect(await (await klass.own()).ask({ type: 'restore-backup', text })).toBe('conflict');
 });
 
 test('a class whose files exceed the limit of a backup is told so', async () => {
-  const room = await TestRoom.open();
-  vi.spyOn(room.blobs, 'put').mockResolvedValue({ id: 'b', offset: 0, bytes: backupBytesMax });
-  await (await room.join('Ada')).ask({ type: 'save-files', lesson, base: null, files });
-  expect(await (await room.teach()).ask({ type: 'back-up' })).toBe('too-large');
+  const klass = await TestClass.open();
+  vi.spyOn(klass.blobs, 'put').mockResolvedValue({ id: 'b', offset: 0, bytes: backupBytesMax });
+  await (await klass.join('Ada')).ask({ type: 'save-files', lesson, base: null, files });
+  expect(await (await klass.teach()).ask({ type: 'back-up' })).toBe('too-large');
 });
 
 test('a restore counts as activity, so the learners of an old backup do not expire at once', async () => {
   const text = writeBackup((await openClass()).backup);
-  const room = await TestRoom.open(new MemoryLog(), { retentionMs: 86_400_000 });
-  room.clock.advance(100 * 86_400_000);
-  await (await room.own()).ask({ type: 'restore-backup', text });
-  await room.scheduler.advance(23 * 3_600_000);
-  expect((await room.teach()).last('teaching')?.learners).toMatchObject([{ name: 'Ada' }]);
-  await room.scheduler.advance(3 * 3_600_000);
-  expect((await room.teach()).last('teaching')?.learners).toEqual([]);
+  const klass = await TestClass.open(new MemoryLog(), { retentionMs: 86_400_000 });
+  klass.clock.advance(100 * 86_400_000);
+  await (await klass.own()).ask({ type: 'restore-backup', text });
+  await klass.scheduler.advance(23 * 3_600_000);
+  expect((await klass.teach()).last('teaching')?.learners).toMatchObject([{ name: 'Ada' }]);
+  await klass.scheduler.advance(3 * 3_600_000);
+  expect((await klass.teach()).last('teaching')?.learners).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import { CheckedFileError } from '../../course/model/checked-file.ts';
+import type { LearnerState } from '../core/class-event.ts';
+import type { HostedClass } from '../core/hosted-class.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import { blobsOf } from '../people/learners.ts';
-import type { LearnerState } from '../room/class-event.ts';
-import type { Room } from '../room/room.ts';
 import { type Backup, readBackup, writeBackup } from './backup-file.ts';
 import { readBlob } from './saved-files.ts';
 import { backupBytesMax, jsonBytes } from './work-limits.ts';
@@ -10,19 +10,19 @@ import type { StoredBlob } from './work-schemas.ts';
 
 /**
  * Returns the class as the text of a file, by default with all learners. It holds their personal codes, but no token.
- * Call it in the room's turn.
+ * Call it in the class's turn.
  */
 export async function backUp(
-  room: Room,
-  chosen: Iterable<LearnerState> = room.state.learners.all,
+  klass: HostedClass,
+  chosen: Iterable<LearnerState> = klass.state.learners.all,
 ): Promise<string> {
-  const { title, isLocked, settings, zone, assignments } = room.state;
+  const { title, isLocked, settings, zone, assignments } = klass.state;
   // A copy, because results arrive while the files are read.
   const learners: Backup['learners'] = JSON.parse(
     JSON.stringify(
       Array.from(chosen, (learner) => ({
         ...signedOut(learner),
-        restoredCode: room.codes.of(learner).slice(-14),
+        restoredCode: klass.codes.of(learner).slice(-14),
       })),
     ),
   );
@@ -31,7 +31,7 @@ export async function backUp(
   if (backupBytesMax < bytes) throw new RejectedError('too-large');
   const blobs: Backup['blobs'] = {};
   for (const blob of stored)
-    blobs[blob.id] = (await readBlob(room, blob)) as Backup['blobs'][string];
+    blobs[blob.id] = (await readBlob(klass, blob)) as Backup['blobs'][string];
   return writeBackup({
     title,
     isLocked,
@@ -57,35 +57,35 @@ export function signedOut(learner: LearnerState): LearnerState {
 }
 
 /** Fills an empty class from a backup. Rejects with RejectedError before it changes anything. */
-export async function restoreBackup(room: Room, text: string): Promise<void> {
-  if (0 < room.state.learners.size + room.state.assignments.size)
+export async function restoreBackup(klass: HostedClass, text: string): Promise<void> {
+  if (0 < klass.state.learners.size + klass.state.assignments.size)
     throw new RejectedError('conflict');
   const backup = checkedBackup(text);
   const { title, isLocked, settings, zone, assignments, learners } = backup;
-  await storeFiles(room, backup);
+  await storeFiles(klass, backup);
   // After a crash, half a class stays archived and without a name.
-  await room.record({ type: 'archived', isArchived: true });
-  await room.record({ type: 'locked', isLocked });
-  await room.record({ type: 'settings', settings });
-  if (zone) await room.record({ type: 'zoned', zone });
-  for (const assignment of assignments) await room.record({ type: 'assigned', assignment });
+  await klass.record({ type: 'archived', isArchived: true });
+  await klass.record({ type: 'locked', isLocked });
+  await klass.record({ type: 'settings', settings });
+  if (zone) await klass.record({ type: 'zoned', zone });
+  for (const assignment of assignments) await klass.record({ type: 'assigned', assignment });
   // A restore counts as activity. The learners of an old backup would otherwise expire within an hour.
-  const seenAtMs = room.ports.clock.nowMs();
+  const seenAtMs = klass.ports.clock.nowMs();
   await Promise.all(
     learners.map((each) =>
-      room.record({ type: 'learner', state: { ...signedOut(each), seenAtMs } }),
+      klass.record({ type: 'learner', state: { ...signedOut(each), seenAtMs } }),
     ),
   );
-  await room.record({ type: 'titled', title });
-  await room.record({ type: 'archived', isArchived: false });
+  await klass.record({ type: 'titled', title });
+  await klass.record({ type: 'archived', isArchived: false });
 }
 
 /** Stores the files of a backup in this class, and makes its learners point to them. */
-export async function storeFiles(room: Room, { learners, blobs }: Backup): Promise<void> {
+export async function storeFiles(klass: HostedClass, { learners, blobs }: Backup): Promise<void> {
   const moved = new Map<string, StoredBlob>();
   for (const blob of learners.flatMap(blobsOf)) {
     const stored =
-      moved.get(blob.id) ?? (await room.ports.blobs.put(JSON.stringify(blobs[blob.id])));
+      moved.get(blob.id) ?? (await klass.ports.blobs.put(JSON.stringify(blobs[blob.id])));
     moved.set(blob.id, stored);
     Object.assign(blob, stored);
   }

@@ -1,8 +1,8 @@
 import type { SavedFiles } from '../../course/model/progress.ts';
+import type { ClassEvent, LearnerState } from '../core/class-event.ts';
+import type { HostedClass } from '../core/hosted-class.ts';
 import type { LearnerRequest } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
-import type { ClassEvent, LearnerState } from '../room/class-event.ts';
-import type { Room } from '../room/room.ts';
 import { jsonBytes, learnerBytesMax, lessonBytesMax, savedLessonsMax } from './work-limits.ts';
 import type { StoredBlob } from './work-schemas.ts';
 
@@ -19,20 +19,20 @@ export function versionsOf({ saved }: LearnerState): Readonly<Record<string, str
 }
 
 /** Tells each of the learner's browsers which versions the class has. */
-export function tellSaved(room: Room, id: string): void {
-  const learner = room.state.learners.get(id);
-  if (learner) room.members.tellLearner(id, { type: 'saved', versions: versionsOf(learner) });
+export function tellSaved(klass: HostedClass, id: string): void {
+  const learner = klass.state.learners.get(id);
+  if (learner) klass.members.tellLearner(id, { type: 'saved', versions: versionsOf(learner) });
 }
 
 /** Throws RejectedError if the learner was erased meanwhile. */
-export function learnerIn(room: Room, id: string): Readonly<LearnerState> {
-  const learner = room.state.learners.get(id);
+export function learnerIn(klass: HostedClass, id: string): Readonly<LearnerState> {
+  const learner = klass.state.learners.get(id);
   if (learner === undefined) throw new RejectedError('unknown-learner');
   return learner;
 }
 
-export async function readBlob(room: Room, blob: StoredBlob | undefined): Promise<unknown> {
-  const text = blob && (await room.ports.blobs.get(blob));
+export async function readBlob(klass: HostedClass, blob: StoredBlob | undefined): Promise<unknown> {
+  const text = blob && (await klass.ports.blobs.get(blob));
   // Another browser may have replaced it meanwhile.
   if (text === undefined) throw new RejectedError('conflict');
   return JSON.parse(text);
@@ -43,30 +43,34 @@ export async function readBlob(room: Room, blob: StoredBlob | undefined): Promis
  * RejectedError. It also returns the blob that the new one replaces.
  */
 export async function storeBlob(
-  room: Room,
+  klass: HostedClass,
   files: unknown,
   eventsFor: (blob: StoredBlob) => readonly [StoredBlob | undefined, ...ClassEvent[]],
 ): Promise<StoredBlob> {
-  const blob = await room.ports.blobs.put(JSON.stringify(files));
-  const replaced = await room
+  const blob = await klass.ports.blobs.put(JSON.stringify(files));
+  const replaced = await klass
     .inTurn(async () => {
       const [old, ...events] = eventsFor(blob);
-      for (const event of events) await room.record(event);
+      for (const event of events) await klass.record(event);
       return old;
     })
     .catch(async (error: unknown) => {
       // After other errors, the events may be in the log.
-      if (error instanceof RejectedError) await room.files.dropUnused([blob]);
+      if (error instanceof RejectedError) await klass.files.dropUnused([blob]);
       throw error;
     });
-  if (replaced !== undefined) await room.files.dropUnused([replaced]);
+  if (replaced !== undefined) await klass.files.dropUnused([replaced]);
   return blob;
 }
 
-export async function readFiles(room: Room, learner: string, lesson: string): Promise<SavedLesson> {
-  const blob = learnerIn(room, learner).saved[lesson];
+export async function readFiles(
+  klass: HostedClass,
+  learner: string,
+  lesson: string,
+): Promise<SavedLesson> {
+  const blob = learnerIn(klass, learner).saved[lesson];
   if (blob === undefined) return { version: null, files: {} };
-  return { version: blob.id, files: (await readBlob(room, blob)) as SavedFiles };
+  return { version: blob.id, files: (await readBlob(klass, blob)) as SavedFiles };
 }
 
 /**
@@ -74,13 +78,13 @@ export async function readFiles(room: Room, learner: string, lesson: string): Pr
  * another one. The browser then merges both and tries again.
  */
 export async function saveFiles(
-  room: Room,
+  klass: HostedClass,
   learner: string,
   { lesson, base, files }: LearnerRequest & { readonly type: 'save-files' },
 ): Promise<string> {
   const bytes = jsonBytes(files);
   const check = () => {
-    const { [lesson]: old, ...others } = learnerIn(room, learner).saved;
+    const { [lesson]: old, ...others } = learnerIn(klass, learner).saved;
     const kept = Object.values(others);
     if ((old?.id ?? null) !== base) throw new RejectedError('conflict');
     const total = kept.reduce((sum, each) => sum + each.bytes, bytes);
@@ -89,12 +93,12 @@ export async function saveFiles(
     return old;
   };
   check();
-  room.files.spend(learner, bytes);
-  const atMs = room.ports.clock.nowMs();
-  const { id } = await storeBlob(room, files, (blob) => [
+  klass.files.spend(learner, bytes);
+  const atMs = klass.ports.clock.nowMs();
+  const { id } = await storeBlob(klass, files, (blob) => [
     check(),
     { type: 'saved', learner, lesson, blob, atMs },
   ]);
-  tellSaved(room, learner);
+  tellSaved(klass, learner);
   return id;
 }

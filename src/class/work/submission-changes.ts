@@ -1,12 +1,12 @@
+import type { ClassEvent } from '../core/class-event.ts';
 import { roundPoints } from '../grades/round-points.ts';
-import type { ClassEvent } from '../room/class-event.ts';
 import type { MarksChoice, Submission } from './work-schemas.ts';
 
 // How events change a submission. A failed re-check stands until a later one passes.
 
 type Rechecks = NonNullable<Submission['rechecks']>;
 
-/** Returns the failures, which outlast the hand-in that they were found in. */
+/** Returns the failures, which outlast the submission that they were found in. */
 function standing({ rechecks = {} }: Submission, flags: Partial<Rechecks[string]> = {}): Rechecks {
   const failures = Object.entries(rechecks).filter(([, { passed }]) => !passed);
   return asEarlier(Object.fromEntries(failures), flags);
@@ -14,8 +14,8 @@ function standing({ rechecks = {} }: Submission, flags: Partial<Rechecks[string]
 
 function asEarlier(rechecks: Rechecks, flags: Partial<Rechecks[string]> = {}): Rechecks {
   return Object.fromEntries(
-    Object.entries(rechecks).map(([place, each]) => [
-      place,
+    Object.entries(rechecks).map(([stepKey, each]) => [
+      stepKey,
       { ...each, isEarlier: true, ...flags },
     ]),
   );
@@ -42,7 +42,7 @@ export function withRecheck(
 ): Submission {
   const rechecks = { ...submission.rechecks };
   const unchecked: string[] = [];
-  for (const place of superseded) delete rechecks[place];
+  for (const stepKey of superseded) delete rechecks[stepKey];
   for (const { place, passed, found } of results) {
     if (passed === null) unchecked.push(place);
     else rechecks[place] = { passed, found };
@@ -51,7 +51,7 @@ export function withRecheck(
   return { ...submission, rechecks, unchecked, wasRechecked };
 }
 
-export function withoutHandIn(submission: Submission, withdrawnAtMs: number): Submission {
+export function withoutSubmission(submission: Submission, withdrawnAtMs: number): Submission {
   const { handIn, unchecked, ...kept } = submission;
   return { ...kept, rechecks: standing(submission), withdrawnAtMs };
 }
@@ -63,7 +63,7 @@ export function withMarks(submission: Submission, choice: MarksChoice, factor: n
   return { ...submission, points };
 }
 
-/** Joins two submissions of one person. The hand-in, mark and comment of `own` win. The failures of both stand. */
+/** Joins two submissions of one person. The submission, mark and comment of `own` win. The failures of both stand. */
 export function joinSubmissions(own: Submission, other: Submission): Submission {
   const [kept, dropped] = own.handIn === undefined ? [other, own] : [own, other];
   const failed = Object.entries(kept.rechecks ?? {}).filter(([, { passed }]) => !passed);

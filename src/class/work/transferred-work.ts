@@ -1,4 +1,4 @@
-import type { LearnerState } from '../room/class-event.ts';
+import type { LearnerState } from '../core/class-event.ts';
 import { withMarks } from './submission-changes.ts';
 import type { Assignment } from './work-schemas.ts';
 

@@ -1,7 +1,7 @@
 /** The sizes are those of the files as JSON, in UTF-8. */
 export const lessonBytesMax = 256 * 1024;
 export const learnerBytesMax = 4 * 1024 * 1024;
-export const handInBytesMax = 768 * 1024;
+export const submissionBytesMax = 768 * 1024;
 export const savedLessonsMax = 100;
 export const classSizeMax = 1_000;
 export const assignmentsMax = 50;

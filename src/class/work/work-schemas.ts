@@ -4,7 +4,7 @@ import { assignmentStepsMax, isLessonId, isWorkPath } from './work-limits.ts';
 
 export const lessonIdSchema = z.string().refine(isLessonId);
 /** `<lesson>#<step>` */
-export const placeSchema = z
+export const stepKeySchema = z
   .string()
   .regex(/^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}#[a-z][a-z0-9-]{0,60}$/);
 export const assignmentIdSchema = z.string().regex(/^[0-9a-f-]{1,40}$/);
@@ -17,18 +17,18 @@ export const filesSchema = z.record(
   z.record(z.string().refine(isWorkPath), z.string()),
 );
 
-/** The files of a hand-in, by lesson. */
-export const handInFilesSchema = z.record(lessonIdSchema, filesSchema);
+/** The files of a submission, by lesson. */
+export const submittedFilesSchema = z.record(lessonIdSchema, filesSchema);
 
 export const assignmentSchema = z.strictObject({
   id: assignmentIdSchema,
   title: z.string().max(80),
   /** Each step earns an equal share of the points. */
-  steps: z.array(placeSchema).min(1).max(assignmentStepsMax),
+  steps: z.array(stepKeySchema).min(1).max(assignmentStepsMax),
   points: z.number().positive().max(1_000),
   dueAtMs: timeSchema.nullable(),
   countsHelped: z.boolean(),
-  /** Later results do not count, and later hand-ins are refused. */
+  /** Later results do not count, and later submissions are refused. */
   closesAtMs: timeSchema.optional(),
   /** The percentage of a step's points that each day late costs. */
   latePercent: z.number().min(0).max(100).optional(),
@@ -42,7 +42,7 @@ export const marksChoiceSchema = z.enum(['keep', 'scale', 'clear']);
 const recheckSchema = z.strictObject({
   passed: z.boolean(),
   found: z.string(),
-  /** A result of another hand-in than the current one. */
+  /** A result of another submission than the current one. */
   isEarlier: z.boolean().optional(),
   /** Release f787ccfa had dropped this failure. */
   wasDropped: z.boolean().optional(),
@@ -53,7 +53,7 @@ const activitySchema = z.strictObject({
   link: gradeLinkSchema,
   /** From `scoreKeyOf`. */
   delivered: z.string().optional(),
-  /** The id of the hand-in that the platform has counted as an attempt. */
+  /** The id of the submission that the platform has counted as an attempt. */
   attempt: z.string().optional(),
   failure: z.string().optional(),
 });
@@ -71,20 +71,20 @@ export const submissionSchema = z.strictObject({
       blob: blobSchema,
       atMs: timeSchema,
       isImported: z.boolean(),
-      /** Equal for hand-ins with identical programs. */
+      /** Equal for submissions with identical programs. */
       digest: z.string().optional(),
     })
     .optional(),
   withdrawnAtMs: timeSchema.optional(),
-  /** Whether Re-check has judged this hand-in or an earlier one. */
+  /** Whether Re-check has judged this submission or an earlier one. */
   wasRechecked: z.boolean().optional(),
   /** By step: the last result of Re-check. */
-  rechecks: z.record(placeSchema, recheckSchema).optional(),
+  rechecks: z.record(stepKeySchema, recheckSchema).optional(),
   /** The steps that the last Re-check could not judge, because its lab failed. */
-  unchecked: z.array(placeSchema).optional(),
+  unchecked: z.array(stepKeySchema).optional(),
   /** The instructor's points replace those of the steps. */
   points: z.number().nullable().optional(),
-  /** Whether those points were given before this hand-in arrived. */
+  /** Whether those points were given before this submission arrived. */
   isMarkOld: z.boolean().optional(),
   comment: z.string().optional(),
   /** The assignment in the class from which the learner was moved, until this class has it too. */
@@ -103,7 +103,7 @@ export type MarksChoice = z.infer<typeof marksChoiceSchema>;
 export type Activity = z.infer<typeof activitySchema>;
 export type StoredBlob = z.infer<typeof blobSchema>;
 export type Submission = z.infer<typeof submissionSchema>;
-export type HandInFiles = z.infer<typeof handInFilesSchema>;
+export type SubmittedFiles = z.infer<typeof submittedFilesSchema>;
 
 /** Port: storage for learners' files. They are too large for the memory, so events only point to them. */
 export interface BlobStore {

@@ -10,16 +10,16 @@ import {
   lesson,
   MemoryLog,
   type TestBrowser,
-  TestRoom,
+  TestClass,
 } from '../testing/test-classroom.ts';
 import { checkedBackup } from './backup.ts';
-import { readHandInFile, writeHandInFile } from './hand-in-file.ts';
+import { readHomeworkFile, writeHomeworkFile } from './homework-file.ts';
 import type { SavedLesson } from './saved-files.ts';
 
 const dayMs = 86_400_000;
 const [a, b, c] = ['a', 'b', 'c'].map((step) => `${lesson}#${step}`) as [string, string, string];
 const filesWith = (text: string) => ({ worker1: { '/home/learner/单词.ts': text } });
-const handInWith = (text: string) =>
+const submitWith = (text: string) =>
   ({ type: 'hand-in', assignment: 'a1', files: { [lesson]: filesWith(text) } }) as const;
 const withdrawalOf = (learner: TestBrowser) =>
   ({
@@ -32,7 +32,7 @@ const pass = (learner: TestBrowser, step: string) =>
 
 /** Ada and Bo, and an assignment of three steps and 10 points that is due in a day. */
 async function openTerm(log = new MemoryLog()) {
-  const room = await TestRoom.open(log, {
+  const room = await TestClass.open(log, {
     retentionMs: Number.POSITIVE_INFINITY,
     formerSteps: { [lesson]: { old: 'a' } },
   });
@@ -91,12 +91,12 @@ test('the gradebook has points, lateness and sources, also after the log was rew
   const { room, instructor, ada, bo, assignment, workOf, gradeOf } = await openTerm(log);
   await ada.say({ type: 'show-me', lesson, step: 'c' });
   for (const step of ['old', 'b', 'c']) await pass(ada, step);
-  await ada.ask(handInWith('right'));
+  await ada.ask(submitWith('right'));
   await pass(bo, 'a');
   await room.scheduler.advance(2.5 * dayMs);
   await pass(ada, 'b');
   await pass(bo, 'b');
-  await bo.ask(handInWith('wrong'));
+  await bo.ask(submitWith('wrong'));
   for (const [name, learner, passed] of [
     ['Ada', ada, true],
     ['Bo', bo, false],
@@ -115,7 +115,7 @@ test('the gradebook has points, lateness and sources, also after the log was rew
 
   const { learners } = (
     await (
-      await TestRoom.open(log, { formerSteps: { [lesson]: { old: 'a' } } }, room.clock)
+      await TestClass.open(log, { formerSteps: { [lesson]: { old: 'a' } } }, room.clock)
     ).teach()
   ).last('teaching')!;
   const words =
@@ -124,7 +124,7 @@ test('the gradebook has points, lateness and sources, also after the log was rew
   const rows = assignmentGradebook(learners, {
     assignments: [assignment],
     labels,
-    titleOf: (place) => place.slice(-1),
+    titleOf: (stepKey) => stepKey.slice(-1),
     nowMs: room.clock.nowMs(),
     timeOf: (atMs) => `day ${(atMs - assignment.dueAtMs) / dayMs + 1}`,
   });
@@ -140,16 +140,16 @@ test('a learner and a projector get no grade or file of another learner', async 
   const { room, instructor, ada, bo, workOf } = await openTerm();
   const projector = room.browser();
   await projector.say({ type: 'observe', token: instructor.last('teaching')!.observerToken });
-  await ada.ask(handInWith('secret'));
+  await ada.ask(submitWith('secret'));
   await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 1, comment: 'secret' });
   expect(JSON.stringify(ada.received)).toContain('secret');
   expect(JSON.stringify([bo.received, projector.received])).not.toContain('secret');
 });
 
-test('a new hand-in ends the passed Re-check of the old one', async () => {
+test('a new submission ends the passed Re-check of the old one', async () => {
   const { instructor, ada, workOf, gradeOf } = await openTerm();
   await pass(ada, 'a');
-  await ada.ask(handInWith('first'));
+  await ada.ask(submitWith('first'));
   const results = [{ place: a, passed: true, found: '' }];
   const recheck = {
     type: 'recheck',
@@ -158,21 +158,21 @@ test('a new hand-in ends the passed Re-check of the old one', async () => {
     results,
   } as const;
   await instructor.ask(recheck);
-  await ada.ask(handInWith('second'));
+  await ada.ask(submitWith('second'));
   expect(await instructor.ask(recheck)).toBe('conflict');
   expect(gradeOf(ada)?.sources).toEqual(['reported', null, null]);
   expect(await instructor.ask({ type: 'read-hand-in', ...workOf('Ada') })).toEqual(
-    handInWith('second').files,
+    submitWith('second').files,
   );
 });
 
-test('a learner withdraws only the own newest hand-in, and keeps the points', async () => {
+test('a learner withdraws only the own newest submission, and keeps the points', async () => {
   const log = new MemoryLog();
   const { room, instructor, ada, bo, workOf, gradeOf } = await openTerm(log);
   await pass(ada, 'a');
-  await ada.ask(handInWith('first'));
+  await ada.ask(submitWith('first'));
   const stale = withdrawalOf(ada);
-  await ada.ask(handInWith('second'));
+  await ada.ask(submitWith('second'));
   expect(await ada.ask(stale)).toBe('conflict');
   expect(await bo.ask(withdrawalOf(ada))).toBe('conflict');
   expect(await ada.ask(withdrawalOf(ada))).toBe('stored');
@@ -180,32 +180,32 @@ test('a learner withdraws only the own newest hand-in, and keeps the points', as
   expect(gradeOf(ada)).toMatchObject(withdrawn);
   expect(room.blobs.texts.size).toBe(0);
   expect(await instructor.ask({ type: 'read-hand-in', ...workOf('Ada') })).toBe('conflict');
-  const restarted = await (await TestRoom.open(log, {}, room.clock)).teach();
+  const restarted = await (await TestClass.open(log, {}, room.clock)).teach();
   expect(restarted.last('teaching')?.learners[0]?.grades).toMatchObject([withdrawn]);
-  await ada.ask(handInWith('third'));
+  await ada.ask(submitWith('third'));
   expect(gradeOf(ada)).not.toHaveProperty('withdrawnAtMs');
 });
 
 test('a learner cannot withdraw after a Re-check or a grade, not even by handing in again', async () => {
   const { instructor, ada, bo, workOf, gradeOf } = await openTerm();
   await pass(ada, 'a');
-  for (const learner of [ada, bo]) await learner.ask(handInWith('wrong'));
+  for (const learner of [ada, bo]) await learner.ask(submitWith('wrong'));
   const { handIn } = withdrawalOf(ada);
   const results = [{ place: a, passed: false, found: '' }];
   await instructor.ask({ type: 'recheck', ...workOf('Ada'), handIn, results });
   await instructor.ask({ type: 'grade', ...workOf('Bo'), points: 0, comment: '' });
-  await ada.ask(handInWith('still wrong'));
+  await ada.ask(submitWith('still wrong'));
   for (const learner of [ada, bo]) {
     expect(await learner.ask(withdrawalOf(learner))).toBe('conflict');
     expect(gradeOf(learner)?.handIn).not.toHaveProperty('mayWithdraw');
   }
 });
 
-test('an imported file replaces a hand-in only when asked, and adds only the assignment’s steps', async () => {
+test('an imported file replaces a submission only when asked, and adds only the assignment’s steps', async () => {
   const { room, instructor, ada, workOf, gradeOf } = await openTerm();
-  await ada.ask(handInWith('in class'));
+  await ada.ask(submitWith('in class'));
   const file = {
-    ...handInWith('at home'),
+    ...submitWith('at home'),
     ...workOf('Ada'),
     type: 'import-hand-in',
     savedAtMs: room.clock.nowMs(),
@@ -227,7 +227,7 @@ test('an imported file replaces a hand-in only when asked, and adds only the ass
 
 test('a merge keeps the duplicate’s work, and erasing deletes files that no learner has', async () => {
   const { room, instructor, ada, bo, workOf } = await openTerm();
-  await bo.ask(handInWith('handed in'));
+  await bo.ask(submitWith('handed in'));
   await bo.ask({ type: 'save-files', lesson, base: null, files: filesWith('draft') });
   const [from, into] = [workOf('Bo').learner, workOf('Ada').learner];
   await instructor.ask({ type: 'merge', learner: from, into });
@@ -237,7 +237,7 @@ test('a merge keeps the duplicate’s work, and erasing deletes files that no le
   });
   expect(room.blobs.texts.size).toBe(2);
   await instructor.ask({ type: 'unassign', assignment: 'a1' });
-  expect(await ada.ask(handInWith('late'))).toBe('unknown-assignment');
+  expect(await ada.ask(submitWith('late'))).toBe('unknown-assignment');
   expect(room.blobs.texts.size).toBe(1);
   await instructor.ask({ type: 'erase', learner: into });
   expect(room.blobs.texts.size).toBe(0);
@@ -245,11 +245,11 @@ test('a merge keeps the duplicate’s work, and erasing deletes files that no le
 
 test('a damaged backup changes nothing, and a whole one never replaces a class', async () => {
   const { room, instructor, ada } = await openTerm();
-  await ada.ask(handInWith('你好'));
+  await ada.ask(submitWith('你好'));
   const text = String(await instructor.ask({ type: 'back-up' }));
   expect(await (await room.own()).ask({ type: 'restore-backup', text })).toBe('conflict');
   const log = new MemoryLog();
-  const empty = await TestRoom.open(log);
+  const empty = await TestClass.open(log);
   const owner = await empty.own();
   for (const damaged of [
     '',
@@ -261,28 +261,28 @@ test('a damaged backup changes nothing, and a whole one never replaces a class',
   expect([log.events.length, empty.blobs.texts.size]).toEqual([1, 0]);
 });
 
-test('a hand-in file is read however it is spaced, and refused with the reason otherwise', () => {
+test('a submission file is read however it is spaced, and refused with the reason otherwise', () => {
   const file = {
     number: '001',
     name: '王伟',
     savedAtMs: 1,
     passed: [a],
     helped: [],
-    files: handInWith('x').files,
+    files: submitWith('x').files,
   };
-  const text = writeHandInFile(file);
+  const text = writeHomeworkFile(file);
   expect(
-    readHandInFile(JSON.stringify(JSON.parse(text), null, '\t').replaceAll('\n', '\r\n')),
+    readHomeworkFile(JSON.stringify(JSON.parse(text), null, '\t').replaceAll('\n', '\r\n')),
   ).toEqual(file);
-  expect(() => readHandInFile('{}')).toThrow('foreign');
-  expect(() => readHandInFile(text.replace('001', '002'))).toThrow('damaged');
-  expect(() => readHandInFile(text.replace('"x"', `${'['.repeat(1e5)}${']'.repeat(1e5)}`))).toThrow(
-    'damaged',
-  );
-  expect(() => readHandInFile(text.replace('"version":1', '"version":2'))).toThrow('newer');
+  expect(() => readHomeworkFile('{}')).toThrow('foreign');
+  expect(() => readHomeworkFile(text.replace('001', '002'))).toThrow('damaged');
+  expect(() =>
+    readHomeworkFile(text.replace('"x"', `${'['.repeat(1e5)}${']'.repeat(1e5)}`)),
+  ).toThrow('damaged');
+  expect(() => readHomeworkFile(text.replace('"version":1', '"version":2'))).toThrow('newer');
 });
 
-test('a failed Re-check stands through a new hand-in and a lab failure, until its step is judged again', async () => {
+test('a failed Re-check stands through a new submission and a lab failure, until its step is judged again', async () => {
   const { instructor, ada, workOf, gradeOf } = await openTerm();
   const recheck = (
     results: { place: string; passed: boolean | null; found: string }[],
@@ -296,9 +296,9 @@ test('a failed Re-check stands through a new hand-in and a lab failure, until it
       superseded,
     });
   for (const step of ['a', 'b']) await pass(ada, step);
-  await ada.ask(handInWith('broken'));
+  await ada.ask(submitWith('broken'));
   await recheck([a, b].map((place) => ({ place, passed: false, found: 'crash' })));
-  await ada.ask(handInWith('broken'));
+  await ada.ask(submitWith('broken'));
   expect(gradeOf(ada)).toMatchObject({ points: 0, recheck: 'waiting' });
   expect(gradeOf(ada)).not.toHaveProperty('corrections');
   await recheck([{ place: b, passed: null, found: '' }]);
@@ -321,7 +321,7 @@ test('a stored merge that took away a step, and a stored day too many, are corre
     { type: 'merged', learner: workOf('Ada').learner, from: workOf('Bo').learner },
   );
   room.clock.advance(dayMs);
-  const page = (await TestRoom.open(log, {}, room.clock)).browser();
+  const page = (await TestClass.open(log, {}, room.clock)).browser();
   await page.say({
     type: 'teach',
     token: instructorToken,
@@ -338,11 +338,11 @@ test('a stored merge that took away a step, and a stored day too many, are corre
 test('a moved learner joins the entry on the new roster, with files and a scaled mark', async () => {
   const { room, instructor, ada, assignment, workOf } = await openTerm();
   await pass(ada, 'a');
-  await ada.ask(handInWith('mine'));
+  await ada.ask(submitWith('mine'));
   await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 9, comment: '' });
   const person = { id: '007', name: 'Ada' };
   await instructor.ask({ type: 'rename', learner: workOf('Ada').learner, person });
-  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
   const colleague = await other.teach();
   await colleague.ask({ type: 'enrol', people: [person] });
   await colleague.ask({ type: 'assign', assignment: { ...assignment, id: 'b2', points: 20 } });
@@ -355,20 +355,20 @@ test('a moved learner joins the entry on the new roster, with files and a scaled
     { passed: [a], grades: [{ assignment: 'b2', points: 18 }] },
   ]);
   const work = { learner: colleague.idOf('Ada'), assignment: 'b2' };
-  expect(await colleague.ask({ type: 'read-hand-in', ...work })).toEqual(handInWith('mine').files);
+  expect(await colleague.ask({ type: 'read-hand-in', ...work })).toEqual(submitWith('mine').files);
 });
 
 test('a learner who is on both rosters comes back with the newer work', async () => {
   const { room, instructor, ada, assignment, workOf } = await openTerm();
   const person = { id: '007', name: 'Ada' };
   await instructor.ask({ type: 'rename', learner: workOf('Ada').learner, person });
-  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
   const colleague = await other.teach();
   await colleague.ask({ type: 'enrol', people: [person] });
   await colleague.ask({ type: 'assign', assignment });
-  const adaIn = async (where: TestRoom) =>
+  const adaIn = async (where: TestClass) =>
     (await where.teach()).last('teaching')!.learners.find(({ name }) => name === 'Ada')!;
-  const move = async (from: TestRoom, to: TestRoom) => {
+  const move = async (from: TestClass, to: TestClass) => {
     const learner = (await adaIn(from)).id;
     const text = String(await (await from.own()).ask({ type: 'move-out', learner }));
     await (await to.own()).ask({ type: 'move-in', text });
@@ -378,11 +378,11 @@ test('a learner who is on both rosters comes back with the newer work', async ()
   };
   const base = await ada.ask({ type: 'save-files', lesson, base: null, files: filesWith('old') });
   const files = filesWith('new');
-  await ada.ask(handInWith('old'));
+  await ada.ask(submitWith('old'));
   await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 3, comment: '' });
   const there = await move(room, other);
   await there.ask({ type: 'save-files', lesson, base: String(base), files });
-  await there.ask(handInWith('new'));
+  await there.ask(submitWith('new'));
   const work = { learner: colleague.idOf('Ada'), assignment: assignment.id };
   await colleague.ask({ type: 'grade', ...work, points: 9, comment: '' });
   const back = await move(other, room);
@@ -395,7 +395,7 @@ test('a learner who is on both rosters comes back with the newer work', async ()
 
 test('a moved learner does not get the Kafka user of a namesake', async () => {
   const { room, workOf } = await openTerm();
-  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
   await other.join('Ada');
   const { learner } = workOf('Ada');
   const text = String(await (await room.own()).ask({ type: 'move-out', learner }));
@@ -417,7 +417,7 @@ test('a moved learner is told, and a grade is shown before the new class has its
   await later.say({ type: 'resume', token: ada.last('joined')!.token });
   expect([ada, later].map((each) => each.last('refused')?.reason)).toEqual(['moved', 'moved']);
 
-  const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
   await (await other.own()).ask({ type: 'move-in', text });
   const colleague = await other.teach();
   const { learners, observerToken } = colleague.last('teaching')!;
@@ -433,7 +433,7 @@ test('a moved learner is told, and a grade is shown before the new class has its
 
 test('a submission after a mark is flagged until the mark is saved again', async () => {
   const { instructor, ada, workOf, gradeOf } = await openTerm();
-  const submit = () => ada.ask(handInWith('mine'));
+  const submit = () => ada.ask(submitWith('mine'));
   const mark = () => instructor.ask({ type: 'grade', ...workOf('Ada'), points: 0, comment: '' });
   const flags = [];
   for (const act of [submit, mark, submit, mark]) {
@@ -443,7 +443,7 @@ test('a submission after a mark is flagged until the mark is saved again', async
   expect(flags).toEqual([false, false, true, false]);
 });
 
-test('hand-ins with identical programs share a digest, whatever their output', async () => {
+test('submissions with identical programs share a digest, whatever their output', async () => {
   const { room, ada, bo, gradeOf } = await openTerm();
   const cy = await room.join('Cy');
   for (const [learner, program, output] of [
@@ -501,7 +501,7 @@ test('a re-checked step is as late as its submission, and a comment keeps its re
   });
   for (const step of ['a', 'b']) await pass(ada, step);
   room.clock.advance(2.5 * dayMs);
-  await ada.ask(handInWith('late'));
+  await ada.ask(submitWith('late'));
   expect(gradeOf(ada)).not.toHaveProperty('recheck');
   expect(gradeOf(ada)?.handIn).not.toHaveProperty('isOld');
   const results = [{ place: a, passed: true, found: '' }];
@@ -513,7 +513,7 @@ test('a re-checked step is as late as its submission, and a comment keeps its re
   });
   await instructor.ask({ type: 'grade', ...workOf('Ada'), points: null, comment: 'Late.' });
   expect(gradeOf(ada)).toMatchObject({ points: 18, penalty: 2 });
-  await ada.ask(handInWith('again'));
+  await ada.ask(submitWith('again'));
   expect(gradeOf(ada)).toMatchObject({
     points: 18,
     penalty: 2,
@@ -562,7 +562,7 @@ test('an on-time file earns a step that reached the server late, unless release 
   const file = { passed: [a], helped: [], savedAtMs };
   const earlier = new MemoryLog();
   earlier.events = [...log.events, { type: 'imported', learner: instructor.idOf('Ada'), ...file }];
-  const upgraded = await (await TestRoom.open(earlier, {}, room.clock)).teach();
+  const upgraded = await (await TestClass.open(earlier, {}, room.clock)).teach();
   expect(upgraded.last('teaching')?.learners[0]?.grades[0]?.points).toBe(0);
 
   await instructor.ask({
@@ -580,7 +580,7 @@ test('a merge keeps the duplicate’s earlier Show me, comment and extension', a
   await bo.say({ type: 'show-me', lesson, step: 'a' });
   room.clock.advance(1_000);
   await pass(ada, 'a');
-  await ada.ask(handInWith('mine'));
+  await ada.ask(submitWith('mine'));
   const dueAtMs = assignment.dueAtMs + dayMs;
   await instructor.ask({ type: 'extend', ...workOf('Bo'), dueAtMs });
   await instructor.ask({ type: 'grade', ...workOf('Bo'), points: 0, comment: 'No files.' });
@@ -604,7 +604,7 @@ test.for(['', '007'])(
     const learner = instructor.idOf('Ada');
     await pass(ada, 'a');
     await instructor.ask({ type: 'rename', learner, person: { id, name: 'Ada' } });
-    const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+    const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
     await other.join('Cy');
     await (await other.teach()).ask({ type: 'enrol', people: [{ id: '008', name: 'Di' }] });
     const text = String(await (await room.own()).ask({ type: 'move-out', learner }));
@@ -623,10 +623,10 @@ test('a submission stays when the next is too large, or the assignment has close
     type: 'assign',
     assignment: { ...assignment, closesAtMs: assignment.dueAtMs },
   });
-  await ada.ask(handInWith('mine'));
-  expect(await ada.ask(handInWith('x'.repeat(800_000)))).toBe('too-large');
+  await ada.ask(submitWith('mine'));
+  expect(await ada.ask(submitWith('x'.repeat(800_000)))).toBe('too-large');
   room.clock.advance(2 * dayMs);
-  expect(await ada.ask(handInWith('late'))).toBe('closed');
+  expect(await ada.ask(submitWith('late'))).toBe('closed');
   expect(await ada.ask(withdrawalOf(ada))).toBe('closed');
 });
 
@@ -635,12 +635,12 @@ test.each([false, true])(
   async (isAssignedAgain) => {
     const { room, instructor, ada, assignment, workOf } = await openTerm();
     const work = workOf('Ada');
-    await ada.ask(handInWith('mine'));
+    await ada.ask(submitWith('mine'));
     await instructor.ask({ type: 'grade', ...work, points: 9, comment: '' });
-    const other = await TestRoom.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+    const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
     const colleague = await other.teach();
     await colleague.ask({ type: 'assign', assignment });
-    const move = async (from: TestRoom, to: TestRoom) => {
+    const move = async (from: TestClass, to: TestClass) => {
       const text = String(
         await (await from.own()).ask({ type: 'move-out', learner: work.learner }),
       );
@@ -652,7 +652,7 @@ test.each([false, true])(
     if (isAssignedAgain) await colleague.ask({ type: 'assign', assignment });
     await move(other, room);
     expect(await instructor.ask({ type: 'read-hand-in', ...work })).toEqual(
-      handInWith('mine').files,
+      submitWith('mine').files,
     );
     expect(instructor.last('learner')?.learner.grades).toMatchObject([{ points: 9 }]);
   },

@@ -8,7 +8,7 @@ import { StartError } from '../../base/start-error.ts';
 import { showCode } from '../runtime/computer-protocol.ts';
 import { BrokerPorts, brokersMax, loopback } from './broker-ports.ts';
 import { joinClient } from './join-client.ts';
-import { openPageDoor, type Route } from './page-door.ts';
+import { openPagePort, type Route } from './page-port.ts';
 import { PairedPage } from './paired-page.ts';
 import { Pairing } from './pairing.ts';
 
@@ -79,7 +79,7 @@ export class ComputerBridge implements Disposable {
       ['/connection', (...call) => this.#join(...call)],
     ]);
     this.#listeners.push(
-      await openPageDoor(pagePort, routes).catch((error) =>
+      await openPagePort(pagePort, routes).catch((error) =>
         failAt(pagePort, error, 'Stop the other bridge, or choose another port with --page-port.'),
       ),
     );

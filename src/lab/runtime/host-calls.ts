@@ -6,10 +6,10 @@ import type {
   BootOptions,
   DiskUsage,
   Gateway,
-  KeepingState,
   MachineChanges,
   RestoredLab,
   SandboxProcessInfo,
+  SavingState,
   TerminalSize,
 } from './provider.ts';
 import type {
@@ -56,7 +56,7 @@ export interface HostCalls<Boot extends KernelBoot = KernelBoot> {
   setTap(a: { port?: object }): void;
   snapshotChanges(a: { also: readonly string[] }): MachineChanges;
   /** Saves the machines now. Resolves when they are durable or saving has failed. */
-  keepNow(a: { keepAs?: string | undefined }): void;
+  saveNow(a: { saveAs?: string | undefined }): void;
 }
 
 export interface LabListener {
@@ -70,7 +70,7 @@ export interface KernelBoot {
   readonly machines: readonly string[];
   readonly files: BootOptions['files'];
   /** The id under which the browser keeps the machines; without it they end with the page. */
-  readonly keepAs?: string | undefined;
+  readonly saveAs?: string | undefined;
   readonly gateway?: Gateway | undefined;
   readonly env?: BootOptions['env'];
 }
@@ -79,11 +79,11 @@ export interface InTabBoot extends KernelBoot {
   readonly workers: WorkerUrls;
   /** The port of `serveWorkers`, if the page creates the workers. */
   readonly pageWorkers?: object | undefined;
-  readonly disk: { readonly name: string; readonly room: DiskRoom };
+  readonly disk: { readonly name: string; readonly space: DiskSpace };
 }
 
 /** How much a lab's disk may take of this computer. */
-export interface DiskRoom {
+export interface DiskSpace {
   /** Of the browser's storage. */
   readonly storeBytes: number;
   /** Of memory, where there is no storage on a disk. */
@@ -113,7 +113,7 @@ export interface HostSpawn {
 
 export type HostEvent =
   | { readonly event: 'perf'; readonly sample: PerfSample }
-  | { readonly event: 'keeping'; readonly state: KeepingState }
+  | { readonly event: 'keeping'; readonly state: SavingState }
   | { readonly event: 'changed'; readonly watch: number; readonly path: string }
   /** Something was cut, slowed or healed. */
   | { readonly event: 'faults'; readonly faults: readonly LinkFault[] }

@@ -1,4 +1,4 @@
-import { browserRoom } from './disk/browser-room.ts';
+import { browserSpace } from './disk/browser-space.ts';
 import { newDiskName, rememberDisk, removeEndedDisks } from './disk/disk-leftovers.ts';
 import type { InTabBoot, WorkerUrls } from './host-calls.ts';
 import { KernelSandbox } from './kernel-sandbox.ts';
@@ -82,8 +82,8 @@ export class InTabProvider implements SandboxProvider {
         files: { ...options.files, '*': { ...this.#options.systemFiles, ...options.files['*'] } },
         workers,
         pageWorkers: ofPage?.port,
-        disk: { name: newDiskName(), room: await browserRoom() },
-        keepAs: options.keepAs,
+        disk: { name: newDiskName(), space: await browserSpace() },
+        saveAs: options.saveAs,
         gateway: options.gateway,
         env: options.env,
       };

@@ -24,7 +24,7 @@ export function runKernel(page: MessagePort | WarmUp): void {
 
 async function createKernel(request: InTabBoot): Promise<Kernel> {
   const host = await workerHost(request);
-  const disk = await openBrowserDisk(request.disk.name, request.disk.room);
+  const disk = await openBrowserDisk(request.disk.name, request.disk.space);
   const kernel = new Kernel(request, { ...host, disk });
   if (request.gateway !== undefined) {
     const { GatewayEndpoint } = await import('./gateway-endpoint.ts');

@@ -8,7 +8,6 @@ import type { PageConnections } from './page-connections.ts';
 import type { Port } from './port.ts';
 import {
   type DiskUsage,
-  type KeepingState,
   type MachineChanges,
   type NetworkFault,
   type Notice,
@@ -18,6 +17,7 @@ import {
   type SandboxFiles,
   type SandboxNetwork,
   type SandboxProcess,
+  type SavingState,
   type SpawnOptions,
 } from './provider.ts';
 import { RpcClient } from './rpc.ts';
@@ -47,8 +47,8 @@ export class KernelSandbox implements Sandbox {
   readonly #watches = new Map<number, (path: string) => void>();
   #connections: PageConnections | undefined;
   #control: SandboxControl | undefined;
-  #keeping: KeepingState | undefined;
-  #keepingListener: ((state: KeepingState) => void) | undefined;
+  #saving: SavingState | undefined;
+  #savingListener: ((state: SavingState) => void) | undefined;
   #perfListener: ((sample: PerfSample) => void) | undefined;
 
   constructor(port: Port, place: SandboxPlace) {
@@ -120,13 +120,13 @@ export class KernelSandbox implements Sandbox {
     return this.#control;
   }
 
-  keepNow(keepAs?: string): Promise<void> {
-    return this.#kernel.call('keepNow', { keepAs });
+  saveNow(saveAs?: string): Promise<void> {
+    return this.#kernel.call('saveNow', { saveAs });
   }
 
-  onKeeping(listener: (state: KeepingState) => void): void {
-    this.#keepingListener = listener;
-    if (this.#keeping !== undefined) listener(this.#keeping);
+  onSaving(listener: (state: SavingState) => void): void {
+    this.#savingListener = listener;
+    if (this.#saving !== undefined) listener(this.#saving);
   }
 
   onPerfSample(listener: (sample: PerfSample) => void): void {
@@ -149,8 +149,8 @@ export class KernelSandbox implements Sandbox {
         this.#watches.get(event.watch)?.(event.path);
         break;
       case 'keeping':
-        this.#keeping = event.state;
-        this.#keepingListener?.(event.state);
+        this.#saving = event.state;
+        this.#savingListener?.(event.state);
         break;
       case 'perf':
         this.#perfListener?.(event.sample);

@@ -28,7 +28,7 @@ export interface BootOptions {
    * The id under which the browser keeps the machines. A lab that was kept under it comes back instead of
    * fresh machines.
    */
-  readonly keepAs?: string;
+  readonly saveAs?: string;
   /** In-tab machines only. With a gateway, learners' programs run on an origin of their own. */
   readonly gateway?: Gateway | undefined;
   /**
@@ -80,7 +80,7 @@ export interface SpaceUser {
   readonly sizeBytes: number;
 }
 
-export type KeepingState =
+export type SavingState =
   /** Saving works again after a failure. */
   | { readonly kind: 'kept' }
   /** The browser's storage is full or blocked, so the machines end with the page. */
@@ -117,10 +117,10 @@ export interface Sandbox {
   control(): Promise<SandboxControl>;
   /** Set when the machines came back as they were kept. */
   readonly restored: RestoredLab | undefined;
-  /** Saves the machines now, such as before the page is left. With `keepAs`, they are saved under that new id from now on. */
-  keepNow(keepAs?: string): Promise<void>;
+  /** Saves the machines now, such as before the page is left. With `saveAs`, they are saved under that new id from now on. */
+  saveNow(saveAs?: string): Promise<void>;
   /** Calls back when the machines, or a part of them, will be lost after a reload. */
-  onKeeping(listener: (state: KeepingState) => void): void;
+  onSaving(listener: (state: SavingState) => void): void;
   /** Calls back once a second for each perf test that was started from a terminal. */
   onPerfSample(listener: (sample: PerfSample) => void): void;
   /** Returns the files that were edited since the boot. Those in `also`, named `<machine><path>`, count as edited. */

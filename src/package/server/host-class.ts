@@ -66,6 +66,6 @@ function sharedCluster(env: Environment, url: string): SharedCluster | undefined
       'CLASSROOM_SECRET must have at least 16 characters. `openssl rand -hex 16` creates one.',
     );
   }
-  const roomCount = readWholeNumber(env, 'CLASSROOM_ROOMS', { min: 1, max: 30 }) ?? 1;
-  return { bootstrapServers, url, secret, roomCount };
+  const initialClassCount = readWholeNumber(env, 'CLASSROOM_ROOMS', { min: 1, max: 30 }) ?? 1;
+  return { bootstrapServers, url, secret, initialClassCount };
 }

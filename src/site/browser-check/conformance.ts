@@ -102,9 +102,9 @@ export async function checkProvider(
   const options = {
     machines: ['worker1', 'worker2'],
     files: { '*': Object.fromEntries(files) },
-    keepAs: 'browser-check',
+    saveAs: 'browser-check',
   };
-  await forgetSlot(options.keepAs);
+  await forgetSlot(options.saveAs);
   const lab = {
     sandbox: await provider.boot(options),
     async sh(command: string): Promise<string> {
@@ -112,7 +112,7 @@ export async function checkProvider(
       return stdout + stderr;
     },
     async reboot(): Promise<void> {
-      await lab.sandbox.keepNow();
+      await lab.sandbox.saveNow();
       await lab.sandbox.dispose();
       lab.sandbox = await provider.boot(options);
     },
@@ -124,7 +124,7 @@ export async function checkProvider(
     report({ name, problem: expected.test(found) ? undefined : JSON.stringify(found.slice(-500)) });
   }
   await lab.sandbox.dispose();
-  await forgetSlot(options.keepAs);
+  await forgetSlot(options.saveAs);
 }
 
 async function interruptInTerminal({ sandbox }: TriedLab): Promise<string> {

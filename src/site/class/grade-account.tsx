@@ -11,7 +11,7 @@ interface AccountProps {
   readonly assignment: Assignment;
   readonly grade: Grade | undefined;
   /** Returns the title of the step `<lesson>#<step>`. */
-  titleOf(place: string): string;
+  titleOf(stepKey: string): string;
 }
 
 /** How a grade came about, line by line. The learner and the instructor see the same lines. */
@@ -29,10 +29,10 @@ export function GradeAccount({ assignment, grade, titleOf }: AccountProps): VNod
   return (
     <table class="class-account">
       <tbody>
-        {assignment.steps.map((place, at) => {
+        {assignment.steps.map((stepKey, at) => {
           const source = sources[at] ?? null;
           const value = earnsPoints(source, assignment) ? share : 0;
-          return line(titleOf(place), value, texts[source ?? 'notPassed'], place);
+          return line(titleOf(stepKey), value, texts[source ?? 'notPassed'], stepKey);
         })}
         {0 < penalty &&
           line(

@@ -1,5 +1,5 @@
 import { effect, signal } from '@preact/signals';
-import { solvedPlace } from '../drills/solved-place.ts';
+import { solvedStepKey } from '../drills/solved-step.ts';
 import { lang } from '../i18n/page-language.ts';
 import { watchCurrentStep } from '../islands/current-step.ts';
 import { drillSolved, solutionShown, stepChecked } from '../islands/page-signals.ts';
@@ -22,7 +22,7 @@ if (lessonOfPage !== undefined) {
   markAssignedSteps(lessonOfPage);
 }
 drillSolved.listen((step) =>
-  outbox.add({ type: 'checked', lesson: solvedPlace.id, step, passed: true, found: '' }),
+  outbox.add({ type: 'checked', lesson: solvedStepKey.id, step, passed: true, found: '' }),
 );
 
 // After a sign-out, neither another tab nor the Back button may show the learner's lab.

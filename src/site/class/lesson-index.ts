@@ -21,8 +21,8 @@ export function stepTitle({ lesson, step }: Pick<LearnerView, 'lesson' | 'step'>
 }
 
 /** Returns the lesson's and the step's title for `<lesson>#<step>`. */
-export function placeTitle(place: string): string {
-  const [lesson = '', step = ''] = place.split('#');
+export function titleOfStep(stepKey: string): string {
+  const [lesson = '', step = ''] = stepKey.split('#');
   const known = assignable.find(({ id }) => id === lesson);
   const current = currentStepId(step, known?.formerSteps ?? {}) ?? step;
   return `${known?.title ?? lesson}: ${stepTitle({ lesson, step: current })}`;

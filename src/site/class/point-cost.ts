@@ -18,8 +18,8 @@ export function readStakes(): Readonly<Record<string, number>> {
  */
 export function pointCost({ id, lab }: Lesson, stepIds: readonly string[]): number {
   let sum = 0;
-  for (const [place, points] of Object.entries(readStakes())) {
-    const [lesson, step = ''] = place.split('#');
+  for (const [stepKey, points] of Object.entries(readStakes())) {
+    const [lesson, step = ''] = stepKey.split('#');
     if (lesson === id && stepIds.includes(currentStepId(step, lab.formerSteps) ?? ''))
       sum += points;
   }

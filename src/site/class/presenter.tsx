@@ -1,13 +1,13 @@
 import { render } from 'preact';
+import { progressIn } from '../../class/core/class-progress.ts';
 import { withCurrentSteps } from '../../class/grades/current-steps.ts';
 import type { BoardView, ServerMessage } from '../../class/messages/server-messages.ts';
-import { progressIn } from '../../class/room/room-progress.ts';
 import { fill } from '../../ui/translate.ts';
 import { ClassTimer, Countdown } from './board.tsx';
+import { followClass } from './class-feed.ts';
 import { lessons } from './lesson-index.ts';
 import { takeLinkSecret } from './link-secret.ts';
 import { part } from './page-part.ts';
-import { followRoom } from './room-feed.ts';
 import { texts } from './teach/texts.ts';
 
 /** The presenter's page, for a phone in the instructor's hand: this step, the next one, and how far the class is. */
@@ -33,7 +33,7 @@ let board: BoardView | undefined;
 
 render(<Countdown timer={timer} texts={texts} />, part('timer'));
 
-const { connection, learners } = followRoom({ type: 'teach', token, seat, name: '' }, onMessage);
+const { connection, learners } = followClass({ type: 'teach', token, seat, name: '' }, onMessage);
 
 function onMessage(message: ServerMessage): void {
   if (message.type === 'board') {

@@ -1,15 +1,15 @@
 import { render } from 'preact';
 import { renderSVG } from 'uqr';
+import { commonLesson } from '../../class/core/class-progress.ts';
 import type { BoardView, ServerMessage } from '../../class/messages/server-messages.ts';
-import { commonLesson } from '../../class/room/room-progress.ts';
 import { fill } from '../../ui/translate.ts';
 import { siteAddress } from '../site-url.ts';
 import { ClassTimer, Countdown, PollResults } from './board.tsx';
+import { followClass } from './class-feed.ts';
+import { ClassTable } from './class-table.tsx';
 import { lessons } from './lesson-index.ts';
 import { takeLinkSecret } from './link-secret.ts';
 import { part } from './page-part.ts';
-import { followRoom } from './room-feed.ts';
-import { RoomTable } from './room-table.tsx';
 import { ScreenView } from './shared-views.tsx';
 import { texts } from './teach/texts.ts';
 
@@ -23,7 +23,7 @@ const screenPlace = part('screen').appendChild(document.createElement('div'));
 render(<Countdown timer={timer} texts={texts} />, part('timer'));
 part('address').textContent = fill(texts.joinAt, { address: `${siteAddress()}/class` });
 
-const { learners } = followRoom({ type: 'observe', token }, onMessage);
+const { learners } = followClass({ type: 'observe', token }, onMessage);
 
 function onMessage(message: ServerMessage): void {
   switch (message.type) {
@@ -97,5 +97,8 @@ function draw(): void {
     count: inside.filter(({ isOnline }) => isOnline).length,
   });
   const lesson = lessons.find(({ id }) => id === commonLesson(inside));
-  render(lesson && <RoomTable lesson={lesson} learners={inside} texts={texts} />, part('progress'));
+  render(
+    lesson && <ClassTable lesson={lesson} learners={inside} texts={texts} />,
+    part('progress'),
+  );
 }

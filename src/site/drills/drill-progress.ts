@@ -4,17 +4,17 @@ import { drillSolved } from '../islands/page-signals.ts';
 import { storageName } from '../site-url.ts';
 import { changeProgress, readProgress } from '../work/progress-store.ts';
 import { readItem, storeItem } from '../work/stored-item.ts';
-import { solvedPlace } from './solved-place.ts';
+import { solvedStepKey } from './solved-step.ts';
 
 const nextKey = storageName('seed:drills/next');
 
 export async function readSolved(): Promise<readonly FaultId[]> {
-  const { passedAtMs } = await readProgress(solvedPlace);
+  const { passedAtMs } = await readProgress(solvedStepKey);
   return faultIds.filter((id) => id in passedAtMs);
 }
 
 export async function addSolved(fault: FaultId): Promise<void> {
-  await changeProgress(solvedPlace, (progress) => withPassedStep(progress, fault, Date.now()));
+  await changeProgress(solvedStepKey, (progress) => withPassedStep(progress, fault, Date.now()));
   drillSolved.send(fault);
 }
 

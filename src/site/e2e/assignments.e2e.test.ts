@@ -8,7 +8,7 @@ import {
   launchClassBrowser,
 } from '../../class/testing/class-pages.ts';
 import { lesson } from '../../class/testing/test-classroom.ts';
-import { writeHandInFile } from '../../class/work/hand-in-file.ts';
+import { writeHomeworkFile } from '../../class/work/homework-file.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 let browser: Browser;
@@ -282,7 +282,7 @@ test('the buttons of long imports are in view, and a listed learner does not inh
   await owner
     .getByLabel('Submission files, up to')
     .setInputFiles(
-      people.map((each) => asFile(`${each.number}.json`, writeHandInFile({ ...each, ...work }))),
+      people.map((each) => asFile(`${each.number}.json`, writeHomeworkFile({ ...each, ...work }))),
     );
   await expectInView(owner.getByRole('button', { name: 'Import files (40)' }));
   await click(owner, 'Import files (40)');

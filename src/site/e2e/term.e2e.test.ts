@@ -142,7 +142,7 @@ async function doHomework(outside: string): Promise<Buffer> {
   return file;
 }
 
-async function handInAtHome(origin: string, code: unknown): Promise<Page> {
+async function submitAtHome(origin: string, code: unknown): Promise<Page> {
   const page = await openComputer(browser, `${origin}/class`);
   await signIn(page, code);
   await press(page, 'Assignments');
@@ -204,7 +204,7 @@ test('a term with two classes, a crash, a holiday, homework and a move ends in t
   const homework = await doHomework(outside.origin);
 
   const winter = await start(folder, 60);
-  const li = await handInAtHome(`http://elsewhere.test:${winter.port}`, codes[0]);
+  const li = await submitAtHome(`http://elsewhere.test:${winter.port}`, codes[0]);
   const owner = await teach(winter);
   await grade(owner, homework);
   expect(outside.paths).toEqual([]);

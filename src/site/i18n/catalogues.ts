@@ -6,7 +6,7 @@ import type { Catalogue } from '../../ui/translate.ts';
 import { bridgeTexts } from '../bridge/bridge-texts.ts';
 import { debriefTexts } from '../drills/debrief-texts.ts';
 import { drillTexts } from '../drills/drill-texts.ts';
-import { keepingTexts } from '../lab/keeping/keeping-texts.ts';
+import { savingTexts } from '../lab/saving/saving-texts.ts';
 import { windowLabPage } from '../lessons/scripting-texts.ts';
 import { playgroundTexts } from '../playground/playground-texts.ts';
 import { settingPurposes } from '../reference/setting-texts.ts';
@@ -45,7 +45,7 @@ export const catalogues: readonly Catalogue<unknown>[] = [
   errorTexts,
   figureTexts,
   firstRecordTexts,
-  keepingTexts,
+  savingTexts,
   lessonTexts,
   ltiTexts,
   panelTexts,

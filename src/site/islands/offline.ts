@@ -9,7 +9,7 @@ let labStart: Promise<unknown> = Promise.resolve();
  * context a service worker stores them, otherwise the browser's cache does. File names contain
  * hashes.
  */
-export function keepForOffline(): void {
+export function saveForOffline(): void {
   if (import.meta.env.DEV) return;
   labStarting.listen(() => {
     labStart = new Promise((resolve) => {

@@ -3,7 +3,7 @@ import { readClassToken } from '../class/class-token.ts';
 import { connectSiteBar } from '../frame/site-bar.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { storeItem } from '../work/stored-item.ts';
-import { keepForOffline } from './offline.ts';
+import { saveForOffline } from './offline.ts';
 import { appearanceChanged } from './page-signals.ts';
 import { watchForUpdate } from './update-notice.ts';
 
@@ -34,7 +34,7 @@ addEventListener('beforeprint', () => {
 
 connectSiteBar();
 // A frame in another page is no visit of the course.
-if (!root.matches('[data-framed], [data-embedded]')) keepForOffline();
+if (!root.matches('[data-framed], [data-embedded]')) saveForOffline();
 if (root.hasAttribute('data-embedded')) void import('../embed/follow-host.ts');
 watchForUpdate();
 removeEndedDisks();

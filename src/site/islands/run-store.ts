@@ -9,26 +9,26 @@ import { runsChanged } from './page-signals.ts';
 export const runsMax = 40;
 
 /** A run, and when it ended. No two runs of a lesson have the same time. */
-export type KeptRun = ChartedRun & { readonly endedAtMs: number };
+export type SavedRun = ChartedRun & { readonly endedAtMs: number };
 
 /** A shared link saves nothing, so its runs end with the page. */
-let confinedRuns: KeptRun[] = [];
+let confinedRuns: SavedRun[] = [];
 /** The runs that the browser has refused to store, by lesson. They end with the page too. */
-const unstoredRuns = new Map<string, KeptRun[]>();
+const unstoredRuns = new Map<string, SavedRun[]>();
 
 /** Returns the stored runs of a lesson, oldest first. */
-export function readAllRuns(lessonId: string): KeptRun[] {
+export function readAllRuns(lessonId: string): SavedRun[] {
   if (isConfined()) return confinedRuns;
   return (
     unstoredRuns.get(lessonId) ??
-    readJsonItem<KeptRun[]>(storageName(`runs:${lessonId}`), Array.isArray) ??
+    readJsonItem<SavedRun[]>(storageName(`runs:${lessonId}`), Array.isArray) ??
     []
   );
 }
 
 /** Returns the runs that have finished in the lesson's lab. */
-export function readRuns(lessonId: string): (KeptRun & PerfRun)[] {
-  return readAllRuns(lessonId).filter((run): run is KeptRun & PerfRun => run.state === undefined);
+export function readRuns(lessonId: string): (SavedRun & PerfRun)[] {
+  return readAllRuns(lessonId).filter((run): run is SavedRun & PerfRun => run.state === undefined);
 }
 
 export function addRuns(lessonId: string, added: readonly ChartedRun[]): void {
@@ -43,7 +43,7 @@ export function clearRuns(lessonId: string, kind?: PerfRun['kind']): void {
   changeRuns(lessonId, (runs) => runs.filter((run) => kind !== undefined && run.kind !== kind));
 }
 
-export function changeRuns(lessonId: string, change: (runs: KeptRun[]) => KeptRun[]): void {
+export function changeRuns(lessonId: string, change: (runs: SavedRun[]) => SavedRun[]): void {
   const runs = change(readAllRuns(lessonId));
   if (isConfined()) confinedRuns = runs;
   else if (browserItems.write(storageName(`runs:${lessonId}`), JSON.stringify(runs)))

@@ -18,7 +18,7 @@ export async function bootSandbox(wish: Runtime, wanted: BootOptions): Promise<S
   const env = { LANGUAGE: document.documentElement.lang.replace('-', '_') };
   const options = { ...wanted, env: { ...env, ...wanted.env } };
   if (isConfined()) {
-    const { keepAs: _slot, gateway: _class, ...rest } = options;
+    const { saveAs: _slot, gateway: _class, ...rest } = options;
     return (await loadProvider('in-tab')).boot({ ...rest, env, isConfined: true });
   }
   const kind = chosenRuntime(wish);

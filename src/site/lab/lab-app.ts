@@ -14,7 +14,6 @@ import { chooseSlot, type LabSlot } from '../work/lab-slot.ts';
 import { loadProvider } from './boot.ts';
 import type { Editor } from './editor/editor.ts';
 import { execIn } from './exec.ts';
-import type { KeptScreens } from './keeping/kept-screens.ts';
 import { LabMachines } from './lab-machines.ts';
 import { LabNotes } from './panes/lab-notes.tsx';
 import { LabPanes } from './panes/lab-panes.ts';
@@ -30,6 +29,7 @@ import type {
   TerminalCommand,
 } from './running-lab.ts';
 import { chosenRuntime } from './runtime-choice.ts';
+import type { SavedScreens } from './saving/saved-screens.ts';
 import { LabSteps } from './steps/lab-steps.ts';
 import type { ExecOptions, ShownCommand, StepsLab } from './steps/steps-lab.ts';
 import { mayReadFiles } from './terminal/may-read-files.ts';
@@ -103,7 +103,7 @@ class LabApp implements RunningLab, StepsLab {
     return this.sandbox.files;
   }
 
-  async #attach(progress: LessonProgress, screens: KeptScreens): Promise<void> {
+  async #attach(progress: LessonProgress, screens: SavedScreens): Promise<void> {
     const { lesson, text } = this.#context;
     const { sandbox } = this;
     const { restored } = sandbox;
@@ -119,7 +119,7 @@ class LabApp implements RunningLab, StepsLab {
   }
 
   async #welcomeBack(progress: LessonProgress, others: LabSlot['others']): Promise<void> {
-    const { sayWhatIsBack } = await import('./keeping/returned-lab.ts');
+    const { sayWhatIsBack } = await import('./saving/returned-lab.ts');
     const switchTo = (slot: string) => void this.machines.switchTo(slot);
     sayWhatIsBack({ app: this, notes: this.#notes, others, switchTo }, progress, this.#context);
   }

@@ -10,24 +10,24 @@ import { Drafts } from '../work/drafts.ts';
 import { forgetSlot, type LabSlot, useSlot } from '../work/lab-slot.ts';
 import { forgetProgress, readProgress } from '../work/progress-store.ts';
 import { bootSandbox } from './boot.ts';
-import { FileKeeper } from './keeping/file-keeper.ts';
-import { LabKeeping } from './keeping/keep-lab.ts';
-import { type KeptScreens, takeScreens } from './keeping/kept-screens.ts';
 import { setStatus } from './lab-panel.ts';
 import { filesOfNewMachines } from './new-machines.ts';
 import type { LabNotes } from './panes/lab-notes.tsx';
+import { FileSaver } from './saving/file-saver.ts';
+import { LabSaving } from './saving/save-lab.ts';
+import { type SavedScreens, takeScreens } from './saving/saved-screens.ts';
 import { readFlag, storeFlag } from './stored-flag.ts';
 
 /** The page's part in a start or a stop of the machines. A start calls the first three methods in order. */
 export interface MachinesView {
   /** Connects the terminals, and runs the lesson's start commands on new machines. */
-  attach(progress: LessonProgress, screens: KeptScreens): Promise<void>;
+  attach(progress: LessonProgress, screens: SavedScreens): Promise<void>;
   /** Tells a returning learner which machines or files were restored. `others` are the lesson's other saved labs. */
   welcomeBack(progress: LessonProgress, others: LabSlot['others']): Promise<void>;
   /** Shows the panes and tools. `saved` resolves when the machines have been saved for the first time. */
   open(saved: Promise<void> | undefined): Promise<void>;
   detach(): Promise<void>;
-  screens(): KeptScreens;
+  screens(): SavedScreens;
   readonly notes: LabNotes;
 }
 
@@ -37,16 +37,16 @@ export class LabMachines {
   readonly #view: MachinesView;
   /** Where the browser stores the machines. */
   #slot: LabSlot;
-  readonly #keeping: LabKeeping;
+  readonly #keeping: LabSaving;
   #running = new AbortController();
   #sandbox: Sandbox | undefined;
-  #keeper: FileKeeper | undefined;
+  #keeper: FileSaver | undefined;
 
   constructor(context: LessonContext, slot: LabSlot, view: MachinesView) {
     this.#context = context;
     this.#slot = slot;
     this.#view = view;
-    this.#keeping = new LabKeeping({
+    this.#keeping = new LabSaving({
       lesson: context.lesson,
       slot: () => this.#slot.id,
       setSlot: (id) => (this.#slot = { id, others: [] }),
@@ -78,7 +78,7 @@ export class LabMachines {
     const options: BootOptions = {
       machines: lesson.lab.machines,
       files: await filesOfNewMachines(lesson, progress.files),
-      keepAs: this.#slot.id,
+      saveAs: this.#slot.id,
       gateway: classGateway(),
       env: lesson.lab.classCluster ? classEnvironment(lesson.lab.machines) : undefined,
       onProgress: (step) => setStatus(bootStepIn(textsIn(bootTexts, lesson.lang), step)),
@@ -90,7 +90,7 @@ export class LabMachines {
     const isNew = sandbox.restored === undefined;
     storeFlag(this.#unpreparedFlag, isNew);
     await view.attach(progress, isNew ? {} : takeScreens(this.#slot.id));
-    const saved = work === undefined ? this.#beginKeeping() : undefined;
+    const saved = work === undefined ? this.#beginSaving() : undefined;
     this.#keeping.watch(sandbox);
     if (!isNew || 0 < progress.savedAtMs) await view.welcomeBack(progress, this.#slot.others);
     this.#keeping.introduce(this.#slot);
@@ -100,7 +100,7 @@ export class LabMachines {
 
   /** Saves these machines and runs another saved lab of this lesson. */
   async switchTo(slot: string): Promise<void> {
-    await this.sandbox.keepNow();
+    await this.sandbox.saveNow();
     await this.#stop();
     this.#slot = { id: slot, others: [] };
     useSlot(slot);
@@ -127,12 +127,12 @@ export class LabMachines {
     try {
       await prepare();
     } finally {
-      await this.#beginKeeping();
+      await this.#beginSaving();
     }
   }
 
   async restart(): Promise<void> {
-    await this.sandbox.keepNow();
+    await this.sandbox.saveNow();
     await this.#stop();
     await this.boot();
   }
@@ -149,12 +149,12 @@ export class LabMachines {
   }
 
   /** From now on, the machines come back with the page, and the learner's files with new machines. */
-  async #beginKeeping(): Promise<void> {
+  async #beginSaving(): Promise<void> {
     const { sandbox } = this;
-    this.#keeper = new FileKeeper(sandbox, this.#context.lesson, this.#slot.id);
+    this.#keeper = new FileSaver(sandbox, this.#context.lesson, this.#slot.id);
     // After a failed read, the keeper starts with the next change.
     await this.#keeper.start().catch((error: unknown) => this.#view.notes.showFailure(error));
-    if (sandbox.restored === undefined) await sandbox.keepNow();
+    if (sandbox.restored === undefined) await sandbox.saveNow();
     storeFlag(this.#unpreparedFlag, false);
     this.#keeping.flush().catch(() => undefined);
   }

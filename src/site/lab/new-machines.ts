@@ -1,7 +1,7 @@
 import type { SavedFiles } from '../../course/model/progress.ts';
 import type { BootOptions } from '../../lab/runtime/provider.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
-import { toOverlay } from './keeping/restore.ts';
+import { toOverlay } from './saving/restore.ts';
 
 /** Returns the lesson's files and npm packages, overlaid with the saved files. */
 export async function filesOfLesson(

@@ -1,7 +1,7 @@
 import { inTabProvider } from '../../lab/runtime/in-tab-provider.ts';
 import type { SandboxProcess } from '../../lab/runtime/provider.ts';
 import { execIn } from './exec.ts';
-import { endWithPage } from './keeping/end-with-page.ts';
+import { endWithPage } from './saving/end-with-page.ts';
 import { producerCommand, readerCommand, smallLabTopic } from './small-lab-commands.ts';
 
 const machine = 'worker1';

@@ -1,4 +1,4 @@
-import { solvedPlace } from '../drills/solved-place.ts';
+import { solvedStepKey } from '../drills/solved-step.ts';
 import { readOutline } from '../frame/outline.ts';
 import { savedAs, setupNames } from '../playground/setups.ts';
 import { listOf, placeOf } from '../work/file-list.ts';
@@ -19,7 +19,7 @@ export interface ImportReport {
 }
 
 function places(): readonly LessonVersion[] {
-  return [...readOutline(), ...setupNames.map(savedAs), solvedPlace];
+  return [...readOutline(), ...setupNames.map(savedAs), solvedStepKey];
 }
 
 /** Returns this browser's passed steps and edited files, of all lessons and playgrounds that have any. */

@@ -124,14 +124,20 @@ async function killServers(
   const [tokens = []] = await Promise.all(servers.map((server) => server.start()));
   const home = (n: number) => servers[n % 2]?.origin ?? '';
   const teach = tokens.map((token) => ({ type: 'teach', token, seat: 's', name: '' }) as const);
-  // Each room's instructor opens the page on the other server than half of the learners.
-  const instructors = teach.map((entry, room) => new ReturningClient(home(room), entry));
+  // Each class's instructor opens the page on the other server than half of the learners.
+  const instructors = teach.map(
+    (entry, classNumber) => new ReturningClient(home(classNumber), entry),
+  );
   await Promise.all(instructors.map((each) => each.until(() => each.isIn)));
-  const learners = instructors.flatMap((instructor, room) => {
+  const learners = instructors.flatMap((instructor, classNumber) => {
     const teaching = instructor.received.find((each) => each.type === 'teaching');
     const code = teaching?.room.code ?? '';
     return Array.from({ length: learnersPerRoom }, (_, n) => {
-      return new ReturningClient(home(n), { type: 'join', code, name: `Learner ${room} ${n}` });
+      return new ReturningClient(home(n), {
+        type: 'join',
+        code,
+        name: `Learner ${classNumber} ${n}`,
+      });
     });
   });
   const everybody = [...instructors, ...learners];
@@ -147,7 +153,7 @@ async function killServers(
     await sleep(500 + 20 * kill);
     await server?.kill();
     const killedAtMs = performance.now();
-    // The other server leads both rooms now. The first confirmation may still be from the dead server.
+    // The other server leads both classes now. The first confirmation may still be from the dead server.
     await Promise.all(
       learners.map((each) => each.storesAnother().then(() => each.storesAnother())),
     );

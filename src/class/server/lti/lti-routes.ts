@@ -1,6 +1,6 @@
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import type { CourseConfig } from '../../../course/model/course-config.ts';
-import type { Rooms } from '../../event-log/rooms.ts';
+import type { Classes } from '../../event-log/classes.ts';
 import { RejectedError } from '../../messages/rejected-error.ts';
 import type { LtiText } from '../../platforms/lti-texts.ts';
 import type { Launch } from '../../platforms/platform-schemas.ts';
@@ -10,7 +10,7 @@ import { translationsOf } from './lti-words.ts';
 import { newWindowPage } from './new-window-page.ts';
 
 export interface LtiOptions {
-  readonly rooms: Rooms;
+  readonly rooms: Classes;
   tool(): Promise<LtiTool>;
   /** The address that learners open. By default, the request's host. */
   readonly publicUrl: string | undefined;
@@ -112,9 +112,9 @@ async function sendKeys(
 }
 
 /** Returns the fragment for the join page. */
-async function signIn(rooms: Rooms, launch: Launch): Promise<string> {
-  for (let room = 0; room < rooms.classCount; room += 1) {
-    const launched = await rooms.classroom(room)?.launch(launch);
+async function signIn(classes: Classes, launch: Launch): Promise<string> {
+  for (let classNumber = 0; classNumber < classes.classCount; classNumber += 1) {
+    const launched = await classes.classroom(classNumber)?.launch(launch);
     if (launched !== undefined)
       return `token=${launched.token}&lesson=${launched.lesson}&assignment=${launched.assignment}`;
   }

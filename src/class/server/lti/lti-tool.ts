@@ -128,7 +128,7 @@ export class LtiTool {
       await this.#postScore(platform, link, score);
     } catch (error) {
       if (!(error instanceof PlatformError)) throw error;
-      // The class has accepted the hand-in, so its grade counts even if Canvas allows no further attempt.
+      // The class has accepted the submission, so its grade counts even if Canvas allows no further attempt.
       const isOutOfAttempts =
         score.isNewAttempt && error.status === 422 && /attempts/.test(error.message);
       if (error.status === 401) this.#tokens.delete(`${platform.tokenUrl} ${platform.clientId}`);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { GradebookStandIn } from '../../testing/gradebook-stand-in.ts';
 import { ServedClass } from '../../testing/served-class.ts';
-import { lesson, TestRoom } from '../../testing/test-classroom.ts';
+import { lesson, TestClass } from '../../testing/test-classroom.ts';
 import { LtiTool } from './lti-tool.ts';
 
 const steps = [`${lesson}#a`, `${lesson}#b`];
@@ -16,7 +16,7 @@ async function openCourse(...items: readonly ('canvasItem' | 'moodleItem' | 'ori
   const ids = { issuer: 'i', clientId: 'c' };
   const tokenUrl = `${standIn.origin}/token`;
   const platform = { ...ids, deploymentId: 'd', tokenUrl, authUrl: '', jwksUrl: '' };
-  const room = await TestRoom.open();
+  const room = await TestClass.open();
   room.sendScore = (score, link) => tool.sendScore(platform, link, score);
   const instructor = await room.teach();
   await instructor.ask({ type: 'assign', assignment });

@@ -1,4 +1,4 @@
-import type { DiskRoom } from '../host-calls.ts';
+import type { DiskSpace } from '../host-calls.ts';
 import { storageAnswer } from '../storage-answer.ts';
 import type { BlockStore } from './block-store.ts';
 import { openIndexedBlocks } from './indexed-blocks.ts';
@@ -9,10 +9,10 @@ import { OpfsBlocks } from './opfs-blocks.ts';
 const cacheBytes = 150_994_944;
 
 /** Plans a disk on the best storage that this worker has: the private file system, IndexedDB or memory. */
-export async function openBrowserDisk(name: string, room: DiskRoom): Promise<DiskPlan> {
+export async function openBrowserDisk(name: string, space: DiskSpace): Promise<DiskPlan> {
   const blocks = await storageAnswer(openStore(name).catch(() => undefined));
-  if (blocks === undefined) return { memoryBytes: room.memoryBytes };
-  return { memoryBytes: cacheBytes, store: { blocks, capacityBytes: room.storeBytes } };
+  if (blocks === undefined) return { memoryBytes: space.memoryBytes };
+  return { memoryBytes: cacheBytes, store: { blocks, capacityBytes: space.storeBytes } };
 }
 
 async function openStore(name: string): Promise<BlockStore | undefined> {

@@ -15,7 +15,7 @@ const reserveFileBytesMax = 16_777_216;
  * Throws FileError ENOSPC if a file may not grow to this size. The reserve is for small files and Kafka's internal
  * topics. So on a full disk the editor still saves, and a cluster can still delete a topic.
  */
-export function checkRoom(state: DiskState, path: string, sizeBytes: number): void {
+export function checkSpace(state: DiskState, path: string, sizeBytes: number): void {
   if (state === 'ready' || state === 'behind') return;
   const topic = path.endsWith('.log') ? partitionOf(path)?.topic : undefined;
   const mayUseReserve = topic === undefined ? sizeBytes <= reserveFileBytesMax : isInternal(topic);

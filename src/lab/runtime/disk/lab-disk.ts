@@ -29,7 +29,7 @@ export const blockBytesMax = 16 * pageBytes;
 const spillsAtOnce = 3;
 const sparePagesMax = 64;
 const retryMs = 1_000;
-/** See `checkRoom`. */
+/** See `checkSpace`. */
 const reserveBytes = 50_331_648;
 /** For writes that processes have made before they heard of a full disk. */
 const underWayBytesMax = 134_217_728;

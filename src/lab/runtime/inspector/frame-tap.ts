@@ -199,8 +199,8 @@ class CollectedFrame {
   /** Returns how many of the bytes belong to this frame. */
   take(bytes: Uint8Array): number {
     const length = Math.min(bytes.length, this.sizeBytes - this.#seenBytes);
-    const room = (this.kept?.length ?? 0) - this.#seenBytes;
-    if (0 < room) this.kept?.set(bytes.subarray(0, Math.min(length, room)), this.#seenBytes);
+    const space = (this.kept?.length ?? 0) - this.#seenBytes;
+    if (0 < space) this.kept?.set(bytes.subarray(0, Math.min(length, space)), this.#seenBytes);
     this.#seenBytes += length;
     return length;
   }

@@ -3,11 +3,11 @@ import type { Machine } from './machine.ts';
 import type { VirtualFiles } from './virtual-files.ts';
 
 /** Files that a person edits. Logs and data folders of brokers are not kept. */
-const keptRoots = ['/home', '/opt', '/etc', '/usr/local'];
-const largestKeptBytes = 262_144;
+const savedRoots = ['/home', '/opt', '/etc', '/usr/local'];
+const largestSavedBytes = 262_144;
 const largestSnapshotBytes = 8_388_608;
 /** Brokers create their data and log folders again, so these are not kept. */
-const neverKept = /\/(logs|kafka-logs|kraft-combined-logs)\//;
+const neverSaved = /\/(logs|kafka-logs|kraft-combined-logs)\//;
 
 /** Returns the small files that differ from those of a fresh machine, or that `also` names as `<machine><path>`. */
 export async function changesOf(
@@ -16,15 +16,15 @@ export async function changesOf(
 ): Promise<MachineChanges> {
   const named = new Set(also);
   const changes: Record<string, Readonly<Record<string, FileContent | null>>> = {};
-  let room = largestSnapshotBytes;
+  let space = largestSnapshotBytes;
   for (const [name, { files }] of machines) {
     const changed: Record<string, FileContent | null> = {};
     for (const path of files.removedSinceFresh()) {
       if (isKept(path)) changed[path] = null;
     }
     for await (const [path, content] of changedFiles(files, (each) => named.has(name + each))) {
-      room -= content.content.length;
-      if (room < 0) break;
+      space -= content.content.length;
+      if (space < 0) break;
       changed[path] = content;
     }
     changes[name] = changed;
@@ -36,12 +36,12 @@ async function* changedFiles(
   files: VirtualFiles,
   isNamed: (path: string) => boolean,
 ): AsyncGenerator<readonly [string, FileContent]> {
-  for (const root of keptRoots) {
+  for (const root of savedRoots) {
     for (const [path, node] of files.walk(root)) {
       if (node.kind === 'directory' || !(node.isChanged || isNamed(path)) || !isKept(path))
         continue;
       const { sizeBytes } = node.body;
-      if (sizeBytes <= largestKeptBytes) {
+      if (sizeBytes <= largestSavedBytes) {
         yield [path, { content: await node.body.read(0, sizeBytes), mode: node.mode }];
       }
     }
@@ -49,5 +49,5 @@ async function* changedFiles(
 }
 
 function isKept(path: string): boolean {
-  return keptRoots.some((root) => path.startsWith(`${root}/`)) && !neverKept.test(path);
+  return savedRoots.some((root) => path.startsWith(`${root}/`)) && !neverSaved.test(path);
 }

@@ -1,5 +1,5 @@
 import { BrokenPipeError } from '../../../base/program.ts';
-import { checkRoom } from '../disk/disk-state.ts';
+import { checkSpace } from '../disk/disk-state.ts';
 import type { FileNode, VirtualFiles } from './virtual-files.ts';
 
 /** An open file, pipe or terminal. Several descriptors can share it, also in several processes. */
@@ -183,7 +183,7 @@ export class RegularOpenFile implements OpenFile {
   write(bytes: Uint8Array<ArrayBuffer>): Promise<void> | undefined {
     const { disk } = this.#files;
     const position = this.#appends ? this.#node.body.sizeBytes : this.#position;
-    checkRoom(disk.state, this.path, position + bytes.length);
+    checkSpace(disk.state, this.path, position + bytes.length);
     this.#node.body.write(position, bytes);
     this.#position = position + bytes.length;
     this.#files.changed(this.#node, this.path);

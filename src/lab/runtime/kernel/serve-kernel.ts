@@ -1,10 +1,10 @@
 import type { HostCalls, HostEvent, KernelBoot } from '../host-calls.ts';
 import type { Port } from '../port.ts';
-import type { KeepingState } from '../provider.ts';
+import type { SavingState } from '../provider.ts';
 import { type Handlers, serveCalls } from '../rpc.ts';
 import { hostCalls } from './host-service.ts';
 import type { Kernel } from './kernel.ts';
-import { LabKeeper } from './lab-keeper.ts';
+import { LabSaver } from './lab-saver.ts';
 import type { LabStore } from './lab-store.ts';
 
 /** What differs between a tab and a container. `Boot` is the request of that place's provider. */
@@ -18,17 +18,17 @@ export interface KernelPlace<Boot> {
 
 /** Boots a kernel when the page asks for it, and then serves the page's calls. */
 export function serveKernel<Boot extends KernelBoot>(page: Port, place: KernelPlace<Boot>): void {
-  const onState = (state: KeepingState) =>
+  const onState = (state: SavingState) =>
     page.post({ event: 'keeping', state } satisfies HostEvent);
-  const keeperOf = async (kernel: Kernel, request: Boot) => {
-    if (request.keepAs === undefined) return undefined;
+  const saverOf = async (kernel: Kernel, request: Boot) => {
+    if (request.saveAs === undefined) return undefined;
     const store = await place.openStore(request);
     if (store === undefined)
       onState({ kind: 'failed', reason: 'This browser window cannot store data.' });
     return (
       store &&
-      new LabKeeper(kernel, store, {
-        labId: request.keepAs,
+      new LabSaver(kernel, store, {
+        labId: request.saveAs,
         limitBytes: place.keptBytesMax,
         onState,
       })
@@ -37,11 +37,11 @@ export function serveKernel<Boot extends KernelBoot>(page: Port, place: KernelPl
   serveCalls<Pick<HostCalls<Boot>, 'boot'>>(page, {
     async boot(request) {
       const kernel = await place.createKernel(request);
-      const keeper = await keeperOf(kernel, request);
-      const restored = await keeper?.start();
+      const saver = await saverOf(kernel, request);
+      const restored = await saver?.start();
       const calls: Handlers<Omit<HostCalls, 'boot'>> = {
         ...hostCalls(kernel, page),
-        keepNow: async ({ keepAs }) => await (keepAs ? keeper?.saveAs(keepAs) : keeper?.saveNow()),
+        saveNow: async ({ saveAs }) => await (saveAs ? saver?.saveAs(saveAs) : saver?.saveNow()),
       };
       serveCalls(kernel.writes.takenBefore(page), calls);
       return { disk: kernel.disk.blocks ? 'store' : 'memory', restored };

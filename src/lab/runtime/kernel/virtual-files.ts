@@ -1,7 +1,7 @@
 import { fileError } from '../../../base/error-text.ts';
 import type { DirectoryEntry, FileStat } from '../../../base/file-system.ts';
 import { directoryName } from '../../../base/paths.ts';
-import { checkRoom } from '../disk/disk-state.ts';
+import { checkSpace } from '../disk/disk-state.ts';
 import { FileBody } from '../disk/file-body.ts';
 import type { LabDisk } from '../disk/lab-disk.ts';
 import { UnflushedWrites } from './unflushed-writes.ts';
@@ -138,7 +138,7 @@ export class VirtualFiles {
 
   /** Writes a whole file, with its folders. On a full disk, throws FileError ENOSPC and keeps the old content. */
   write(path: string, bytes: Uint8Array, mode?: number): void {
-    checkRoom(this.disk.state, path, bytes.length);
+    checkSpace(this.disk.state, path, bytes.length);
     this.disk.checkMemory(bytes.length);
     this.makeDirectory(directoryName(path));
     const node = this.create(path, mode);

@@ -1,6 +1,6 @@
 import { directoryName, resolvePath } from '../../../base/paths.ts';
 import { joinChunks } from '../../../kafka/protocol/byte-writer.ts';
-import { checkRoom } from '../disk/disk-state.ts';
+import { checkSpace } from '../disk/disk-state.ts';
 import type { ProcessContext } from '../process/process-context.ts';
 import type { FileCopy } from '../system-calls.ts';
 import { systemError } from './system-error.ts';
@@ -77,7 +77,7 @@ export class MirrorFiles {
     this.#checkWritable(path);
     const old = this.#entries.get(path);
     const sizeBytes = (old?.sizeBytes ?? 0) + bytes.length;
-    checkRoom(this.#context.backlog.disk, path, sizeBytes);
+    checkSpace(this.#context.backlog.disk, path, sizeBytes);
     this.#changedSince?.add(path);
     if (old !== undefined && old.bytes === undefined) old.sizeBytes = sizeBytes;
     else this.#set(path, joinChunks([old?.bytes ?? new Uint8Array(0), bytes]), old?.mode ?? 0o644);

@@ -7,7 +7,7 @@ import {
   type FileSystem,
   type RandomAccessFile,
 } from '../../../base/file-system.ts';
-import { checkRoom } from '../disk/disk-state.ts';
+import { checkSpace } from '../disk/disk-state.ts';
 import type { RpcClient } from '../rpc.ts';
 import type { KernelEvent, SystemCalls } from '../system-calls.ts';
 import type { Outbox, Outgoing } from './outbox.ts';
@@ -214,11 +214,11 @@ class KernelFile implements RandomAccessFile, Outgoing {
     const { ring, outbox, backlog, ahead } = this.#shared;
     if (position < this.#sizeBytes) ahead.forget(this.#handle);
     if (this.#sizeBytes < position + length) {
-      checkRoom(backlog.disk, this.path, position + length);
+      checkSpace(backlog.disk, this.path, position + length);
       this.#sizeBytes = position + length;
     }
     backlog.wrote();
-    if (ring?.hasRoomFor(length)) {
+    if (ring?.hasSpaceFor(length)) {
       // Sends earlier writes first.
       this.sendPending();
       ring.write(this.#handle, position, chunks);
@@ -256,9 +256,9 @@ class KernelFile implements RandomAccessFile, Outgoing {
 
   #append(position: number, chunk: Uint8Array): void {
     const follows = position === this.#pendingPosition + this.#pendingBytes;
-    const room = (this.#pending?.length ?? 0) - this.#pendingBytes;
+    const space = (this.#pending?.length ?? 0) - this.#pendingBytes;
     if (!follows) this.sendPending();
-    else if (room < chunk.length) this.#sendFull();
+    else if (space < chunk.length) this.#sendFull();
     if (this.#pending === undefined) {
       const usual = Math.min(this.#usualBytes, pendingBytesMax);
       this.#pending = this.#shared.spare.take(Math.max(chunk.length, usual));

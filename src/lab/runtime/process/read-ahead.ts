@@ -15,8 +15,8 @@ export class ReadAhead {
 
   start(handle: number, position: number, length: number, read: () => Promise<Uint8Array>): void {
     // With more readers than that, the reads of the others keep the kernel busy.
-    const hasRoom = this.#reads.has(handle) || this.#reads.size < filesMax;
-    if (length < lengthMin || lengthMax < length || !hasRoom) return;
+    const hasSpace = this.#reads.has(handle) || this.#reads.size < filesMax;
+    if (length < lengthMin || lengthMax < length || !hasSpace) return;
     const bytes = read();
     // The reader that takes it gets the error.
     bytes.catch(() => undefined);

@@ -89,8 +89,8 @@ export class FdSink implements ByteSink {
     const bytes = typeof data === 'string' ? encoder.encode(data) : data.slice();
     if (bytes.length === 0) return Promise.resolve();
     this.#send(bytes as Uint8Array<ArrayBuffer>);
-    if (this.#gate.isClosed()) return this.#gate.pass().then(() => this.#room());
-    return this.#room();
+    if (this.#gate.isClosed()) return this.#gate.pass().then(() => this.#space());
+    return this.#space();
   }
 
   /** Resolves when the kernel has taken all writes. Never rejects. */
@@ -106,7 +106,7 @@ export class FdSink implements ByteSink {
     this.#kernel.post('close', { fd: this.fd });
   }
 
-  #room(): Promise<void> {
+  #space(): Promise<void> {
     if (this.#failure) return Promise.reject(this.#failure);
     if (this.#unansweredBytes <= aheadBytes) return Promise.resolve();
     return new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));

@@ -30,7 +30,7 @@ export class WriteRing {
   }
 
   /** Whether a write of so many bytes can go this way. Otherwise it has to be posted. */
-  hasRoomFor(length: number): boolean {
+  hasSpaceFor(length: number): boolean {
     const writer = this.#writer ?? this.#start(length);
     return writer !== undefined && packetSizeBytes(writeDataOffset(7) + length) <= writer.freeBytes;
   }

@@ -1,5 +1,5 @@
 import type { FileSystemTree, WebContainer } from '@webcontainer/api';
-import { browserRoom } from '../disk/browser-room.ts';
+import { browserSpace } from '../disk/browser-space.ts';
 import { IndexedLabStore } from '../indexed-lab-store.ts';
 import { KernelSandbox } from '../kernel-sandbox.ts';
 import {
@@ -70,7 +70,7 @@ export class WebContainerProvider implements SandboxProvider {
     options: BootOptions,
     teardown: () => void,
   ): Promise<Sandbox> {
-    const { machines, files, keepAs, env } = options;
+    const { machines, files, saveAs, env } = options;
     const { systemFiles, inspectorUrl } = this.#options;
     options.onProgress?.('Copying files');
     await container.mount(await this.#options.containerFiles());
@@ -91,9 +91,9 @@ export class WebContainerProvider implements SandboxProvider {
     const request: ContainerBoot = {
       machines,
       files: { ...files, '*': { ...systemFiles, ...files['*'] } },
-      keepAs,
+      saveAs,
       env,
-      memoryBytes: (await browserRoom()).memoryBytes,
+      memoryBytes: (await browserSpace()).memoryBytes,
       store: store && lendStore(store),
     };
     await Promise.race([sandbox.boot(request, request.store && [request.store]), kernel.failed]);

@@ -21,22 +21,22 @@ function isDone(source: StepSource | null): boolean {
   return source !== null && source !== 'refuted' && source !== 'afterClosing';
 }
 
-function addressOf(place: string): string {
-  return siteUrl(`${lang}/${pathOfStep(place, membership.owner)}`);
+function addressOf(stepKey: string): string {
+  return siteUrl(`${lang}/${pathOfStep(stepKey, membership.owner)}`);
 }
 
 /** The steps of an assignment, by lesson. Drills are only counted, because a drill's step is its fault. */
 export function AssignedSteps({ assignment, grade }: StepsProps): VNode {
   const { steps } = assignment;
-  const sourceOf = (place: string) => grade?.sources[steps.indexOf(place)] ?? null;
-  const row = (place: string) => {
-    const source = sourceOf(place);
+  const sourceOf = (stepKey: string) => grade?.sources[steps.indexOf(stepKey)] ?? null;
+  const row = (stepKey: string) => {
+    const source = sourceOf(stepKey);
     const isLost = source !== null && !earnsPoints(source, assignment);
     return (
-      <li key={place} data-passed={source === null || isLost ? undefined : ''}>
-        <span class="log-cell">{stepNumber(place)}</span>
+      <li key={stepKey} data-passed={source === null || isLost ? undefined : ''}>
+        <span class="log-cell">{stepNumber(stepKey)}</span>
         <span>
-          <a href={addressOf(place)}>{stepTitle(place)}</a>{' '}
+          <a href={addressOf(stepKey)}>{stepTitle(stepKey)}</a>{' '}
           <small data-trouble={isLost}>{source && (isLost ? texts[source] : texts.reported)}</small>
         </span>
       </li>
@@ -45,8 +45,8 @@ export function AssignedSteps({ assignment, grade }: StepsProps): VNode {
   return (
     <>
       {lessonsOf(steps).map((lesson) => {
-        const own = steps.filter((place) => place.startsWith(`${lesson}#`));
-        const open = own.filter((place) => !isDone(sourceOf(place)));
+        const own = steps.filter((stepKey) => stepKey.startsWith(`${lesson}#`));
+        const open = own.filter((stepKey) => !isDone(sourceOf(stepKey)));
         const title = lessonTitle(lesson);
         const count = fill(texts.stepsPassed, { count: own.length - open.length, all: own.length });
         return isDrill(lesson) ? (
@@ -71,12 +71,14 @@ export function AssignedSteps({ assignment, grade }: StepsProps): VNode {
  * while Show me would cost points there.
  */
 export function markAssignedSteps(lesson: string): void {
-  const sectionsOf = (places: readonly string[]) =>
+  const sectionsOf = (stepKeys: readonly string[]) =>
     new Set(
-      places
-        .filter((place) => place.startsWith(`${lesson}#`))
+      stepKeys
+        .filter((stepKey) => stepKey.startsWith(`${lesson}#`))
         // A step also has an anchor for each of its former ids.
-        .map((place) => document.getElementById(place.slice(lesson.length + 1))?.closest('.step')),
+        .map((stepKey) =>
+          document.getElementById(stepKey.slice(lesson.length + 1))?.closest('.step'),
+        ),
     );
   effect(() => {
     const assigned = sectionsOf(membership.assignments.value.flatMap(({ steps }) => steps));

@@ -11,7 +11,7 @@ import { GradeAccount } from '../grade-account.tsx';
 import { Button, timeText } from '../shared-views.tsx';
 import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
 import { AssignedSteps } from './assigned-steps.tsx';
-import { openStepsOf, questionBeforeHandIn } from './before-hand-in.ts';
+import { openStepsOf, questionBeforeSubmitting } from './before-submitting.ts';
 import { confirmFiles } from './confirm-files.ts';
 import { loadTitles, stepTitle } from './course-titles.ts';
 import { fileSync, namesOf } from './file-sync.ts';
@@ -19,7 +19,7 @@ import { membership } from './membership.ts';
 import { texts } from './texts.ts';
 
 /** Resolves with the outcome in words. */
-async function handIn({ id, steps }: Assignment): Promise<string> {
+async function submit({ id, steps }: Assignment): Promise<string> {
   const lessons = lessonsOf(steps);
   const unsaved = unsavedIn(lessons);
   if (0 < unsaved.length) return fill(texts.saveBeforeHandIn, { names: unsaved.join(', ') });
@@ -124,10 +124,10 @@ export function AssignmentCard({ assignment }: { readonly assignment: Assignment
   }, [news, grade?.handIn?.id]);
   const send = async () => {
     const context = { texts, nowMs: membership.nowMs.value, titleOf: stepTitle };
-    const question = questionBeforeHandIn(assignment, grade, context);
+    const question = questionBeforeSubmitting(assignment, grade, context);
     if (question !== '' && !confirm(question)) return;
     setNews(texts.handingIn);
-    setNews(await handIn(assignment).catch(() => texts.unreadable));
+    setNews(await submit(assignment).catch(() => texts.unreadable));
   };
   const takeBack = async () => {
     if (grade?.handIn && confirm(texts.withdrawSure))

@@ -10,7 +10,7 @@ import { readClassItem } from '../class-token.ts';
 import { Button } from '../shared-views.tsx';
 import { tabNote } from '../tab-note.ts';
 import { AssignmentCard } from './assignments-card.tsx';
-import { openStepsOf } from './before-hand-in.ts';
+import { openStepsOf } from './before-submitting.ts';
 import { HintCard, LeadCard, PollCard, RequestCard, ShownCard } from './board-cards.tsx';
 import { membership } from './membership.ts';
 import { AccountCard, MovedCard, QuestionCard } from './own-cards.tsx';

@@ -1,10 +1,10 @@
-import type { HandInFiles } from '../../../class/work/work-schemas.ts';
+import type { SubmittedFiles } from '../../../class/work/work-schemas.ts';
 import { texts } from './texts.ts';
 
 const errorsMax = 5;
 
 /** Returns false if a program has a syntax error and the learner wants to fix it before submitting. */
-export async function confirmFiles(files: HandInFiles): Promise<boolean> {
+export async function confirmFiles(files: SubmittedFiles): Promise<boolean> {
   // A parser that fails to load must not prevent a submission.
   const errors = await import('../work/syntax-errors.ts').then(
     ({ syntaxErrorsIn }) => syntaxErrorsIn(files),

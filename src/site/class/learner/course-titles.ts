@@ -33,18 +33,18 @@ export function lessonTitle(lesson: string): string {
 }
 
 /** A drill's step is its fault, which the learner has to find. */
-export function stepTitle(place: string): string {
-  if (isDrill(place)) return texts.drills;
-  return stepAt(place)?.title ?? place.slice(place.indexOf('#') + 1);
+export function stepTitle(stepKey: string): string {
+  if (isDrill(stepKey)) return texts.drills;
+  return stepAt(stepKey)?.title ?? stepKey.slice(stepKey.indexOf('#') + 1);
 }
 
 /** Returns the number that a step has in its lesson. */
-export function stepNumber(place: string): number | undefined {
-  return stepAt(place)?.number;
+export function stepNumber(stepKey: string): number | undefined {
+  return stepAt(stepKey)?.number;
 }
 
-function stepAt(place: string): { readonly number: number; readonly title: string } | undefined {
-  const [lesson = '', step = ''] = place.split('#');
+function stepAt(stepKey: string): { readonly number: number; readonly title: string } | undefined {
+  const [lesson = '', step = ''] = stepKey.split('#');
   const { steps = [], formerSteps = {} } = entryOf(lesson) ?? {};
   const at = steps.findIndex(({ id }) => id === currentStepId(step, formerSteps));
   return steps[at] && { number: at + 1, title: steps[at].title };

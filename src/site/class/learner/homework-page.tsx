@@ -14,7 +14,7 @@ import { safeName } from '../work/file-names.ts';
 import { confirmFiles } from './confirm-files.ts';
 import { texts } from './texts.ts';
 
-/** The page that saves a hand-in file. It needs no class, so it works on any copy of the course. */
+/** The page that saves a submission file. It needs no class, so it works on any copy of the course. */
 interface Begun {
   readonly id: string;
   readonly title: string;
@@ -42,19 +42,22 @@ async function save(field: Fields): Promise<string> {
   if (chosen.length === 0) return texts.chooseLesson;
   const unsaved = unsavedIn(chosen.map(({ id }) => id));
   if (0 < unsaved.length) return fill(texts.saveBeforeHandIn, { names: unsaved.join(', ') });
-  const { writeHandInFile } = await import('../../../class/work/hand-in-file.ts');
+  const { writeHomeworkFile } = await import('../../../class/work/homework-file.ts');
   const { files, leftOut } = await collectFiles(chosen.map(({ id }) => id));
   if (!(await confirmFiles(files))) return '';
   const passed = chosen.flatMap((each) => each.passed);
   const person = { number: field('number'), name: field('name') };
-  const handIn = {
+  const submission = {
     ...person,
     savedAtMs: Date.now(),
     passed,
     helped: passed.filter(wasShown),
     files,
   };
-  download(`${safeName(`hand-in ${person.number} ${person.name}`)}.json`, writeHandInFile(handIn));
+  download(
+    `${safeName(`hand-in ${person.number} ${person.name}`)}.json`,
+    writeHomeworkFile(submission),
+  );
   const rest = leftOut.length === 0 ? '' : fill(texts.handInLeftOut, { names: leftOut.join(', ') });
   return `${texts.handInSaved} ${rest}`;
 }

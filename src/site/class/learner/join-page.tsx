@@ -63,7 +63,7 @@ function onMessage(message: ServerMessage): void {
       giveUp(refusalText(message.reason, texts));
       return;
     case 'waiting':
-      // After a reload, the learner keeps the place at the door.
+      // After a reload, the learner keeps the place for approval.
       if (activeToken === undefined) storeClassToken(message.token);
       status.value = fill(texts.waitingAtDoor, { name: message.name });
       return;

@@ -24,7 +24,7 @@ import { readTicks, takeTicks } from './ticks.ts';
 type MessageOf<T extends ServerMessage['type']> = Extract<ServerMessage, { readonly type: T }>;
 
 /** The server closes the connection over any other name, which an imported file could hold. */
-const placePattern = /#[a-z][a-z0-9-]{0,60}$/;
+const stepKeyPattern = /#[a-z][a-z0-9-]{0,60}$/;
 
 const nothingShared = {
   type: 'sharing',
@@ -90,13 +90,13 @@ class Membership {
 
   /** Reports the unclaimed steps as the learner's own, or never asks about them again. */
   claim(isOwn: boolean): void {
-    const places = this.unclaimed.value;
+    const stepKeys = this.unclaimed.value;
     this.unclaimed.value = [];
     if (!isOwn)
-      storeClassItem('disowned', [readClassItem('disowned') ?? [], places].flat().join(' '));
-    for (const place of isOwn ? places : []) {
-      const [lesson = '', step = ''] = place.split('#');
-      if (wasShown(place)) this.outbox.add({ type: 'show-me', lesson, step });
+      storeClassItem('disowned', [readClassItem('disowned') ?? [], stepKeys].flat().join(' '));
+    for (const stepKey of isOwn ? stepKeys : []) {
+      const [lesson = '', step = ''] = stepKey.split('#');
+      if (wasShown(stepKey)) this.outbox.add({ type: 'show-me', lesson, step });
       this.outbox.add({ type: 'checked', lesson, step, passed: true, found: '' });
     }
   }
@@ -110,7 +110,9 @@ class Membership {
         each.type === 'checked' && each.passed ? `${each.lesson}#${each.step}` : [],
       ),
     ]);
-    this.unclaimed.value = ticks.filter((place) => !known.has(place) && placePattern.test(place));
+    this.unclaimed.value = ticks.filter(
+      (stepKey) => !known.has(stepKey) && stepKeyPattern.test(stepKey),
+    );
   }
 
   async #deliver(message: LastingMessage & { readonly id: string }): Promise<Outcome> {

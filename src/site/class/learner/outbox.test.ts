@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { lesson, TestRoom } from '../../../class/testing/test-classroom.ts';
+import { lesson, TestClass } from '../../../class/testing/test-classroom.ts';
 import { ItemStorage } from '../../../testing/browser/item-storage.ts';
 import { Outbox } from './outbox.ts';
 
@@ -12,18 +12,18 @@ test('100 checks of a closed tab arrive once and in order, through two tabs and 
     offline.add({ type: 'checked', lesson, step: 'read', passed: false, found: `${n}` });
   expect(new Outbox('bo', async () => 'lost').unsent.value).toEqual([]);
 
-  const room = await TestRoom.open();
-  const ada = await room.join('Ada');
+  const klass = await TestClass.open();
+  const ada = await klass.join('Ada');
   const flushes = (['lost', 'stored', 'stored'] as const).map((outcome) =>
     new Outbox('ada', async (message) => {
-      room.clock.advance(80);
+      klass.clock.advance(80);
       await ada.say(message);
       return outcome;
     }).flush(),
   );
   await vi.advanceTimersByTimeAsync(60_000);
   await Promise.all(flushes);
-  expect((await room.teach()).last('teaching')?.learners).toMatchObject([
+  expect((await klass.teach()).last('teaching')?.learners).toMatchObject([
     { failure: { count: 100, found: '100' } },
   ]);
   expect(Object.keys(localStorage)).toEqual([]);

@@ -1,5 +1,5 @@
 import { isLessonId } from '../../../class/work/work-limits.ts';
-import { solvedPlace } from '../../drills/solved-place.ts';
+import { solvedStepKey } from '../../drills/solved-step.ts';
 import { ticksReplaced } from '../../islands/page-signals.ts';
 import { changeProgress, lessonsWithProgress, readProgress } from '../../work/progress-store.ts';
 import { markShown } from '../../work/shown-steps.ts';
@@ -13,13 +13,13 @@ interface Results {
 
 /** Ticks the steps that the learner has passed elsewhere. Takes each once, so the learner can start a lesson again. */
 export async function takeTicks({ passed, helped }: Results): Promise<void> {
-  for (const place of helped) markShown(place);
+  for (const stepKey of helped) markShown(stepKey);
   const taken = new Set(readClassItem('ticks')?.split(' '));
-  const fresh = passed.filter((each) => !taken.has(each)).map((place) => place.split('#'));
+  const fresh = passed.filter((each) => !taken.has(each)).map((stepKey) => stepKey.split('#'));
   const nowMs = Date.now();
   let isStored = true;
-  for (const [id = '', places] of Map.groupBy(fresh, ([lesson]) => lesson)) {
-    const times = Object.fromEntries(places.map(([, step]) => [step, nowMs]));
+  for (const [id = '', stepKeys] of Map.groupBy(fresh, ([lesson]) => lesson)) {
+    const times = Object.fromEntries(stepKeys.map(([, step]) => [step, nowMs]));
     const isKept = await changeProgress({ id, contentHash: '' }, (progress) => ({
       ...progress,
       passedAtMs: { ...times, ...progress.passedAtMs },
@@ -33,7 +33,7 @@ export async function takeTicks({ passed, helped }: Results): Promise<void> {
 /** Returns the steps that have passed in this browser, as `<lesson>#<step>`. A drill counts by its fault, not by its seed. */
 export async function readTicks(): Promise<readonly string[]> {
   const ids = (await lessonsWithProgress()).filter((id) =>
-    isDrill(id) ? id === solvedPlace.id : isLessonId(id),
+    isDrill(id) ? id === solvedStepKey.id : isLessonId(id),
   );
   const all = await Promise.all(ids.map((id) => readProgress({ id, contentHash: '' })));
   return all.flatMap(({ lessonId, passedAtMs }) =>

@@ -68,7 +68,7 @@ function NewClass(): VNode {
   );
 }
 
-function ClassTable({ onEdit }: { onEdit(room: number): void }): VNode {
+function ClassTable({ onEdit }: { onEdit(classNumber: number): void }): VNode {
   const classes = Object.values(owning.classes.value).sort(
     (a, b) => Number(a.isArchived) - Number(b.isArchived),
   );

@@ -8,9 +8,9 @@ import { roundPoints } from '../../../class/grades/round-points.ts';
 import type { LearnerView } from '../../../class/messages/server-messages.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
-import { placeTitle } from '../lesson-index.ts';
+import { titleOfStep } from '../lesson-index.ts';
 import { timeText } from '../shared-views.tsx';
-import { HandInPanel } from './assignments/hand-in-panel.tsx';
+import { SubmissionPanel } from './assignments/submission-panel.tsx';
 import { searched, selection } from './selection.tsx';
 import type { ViewProps } from './teaching.ts';
 import { texts } from './texts.ts';
@@ -58,18 +58,20 @@ export function GradeTable({ view: { learners, room, nowMs } }: ViewProps): VNod
               {assignments.map((assignment) => {
                 const grade = gradeIn(learner, assignment);
                 const note = noteOn(assignment, grade, nowMs);
-                const handIn = grade?.handIn;
+                const submission = grade?.handIn;
                 return (
                   <td key={assignment.id}>
                     <button
                       type="button"
                       title={
-                        handIn ? fill(texts.handedInAt, { time: timeText(handIn.atMs) }) : undefined
+                        submission
+                          ? fill(texts.handedInAt, { time: timeText(submission.atMs) })
+                          : undefined
                       }
                       onClick={() => open(learner, assignment.id)}
                     >
                       {grade?.points ?? '–'} {/* A screen reader reads the title instead. */}
-                      {handIn && <small aria-hidden="true">{texts.submitted}</small>}{' '}
+                      {submission && <small aria-hidden="true">{texts.submitted}</small>}{' '}
                       {note && <mark>{note}</mark>}
                     </button>
                   </td>
@@ -100,7 +102,7 @@ export function gradeDetails({ view }: ViewProps): VNode | undefined {
   return (
     learner &&
     assignment && (
-      <HandInPanel
+      <SubmissionPanel
         key={learner.id + assignment.id}
         view={view}
         assignment={assignment}
@@ -142,7 +144,7 @@ export function HardestSteps({ view: { learners } }: ViewProps): VNode {
       <ol class="teach-list">
         {steps.map((step) => (
           <li key={step.place}>
-            {placeTitle(step.place)}
+            {titleOfStep(step.place)}
             <small>{fill(texts.struggled, { ...step })}</small>
           </li>
         ))}

@@ -7,7 +7,7 @@ import { type GradeRows, gradebook, pointRows } from '../../../class/grades/grad
 import { canvasGradebook, moodleGradebook } from '../../../class/grades/platform-gradebooks.ts';
 import { fill } from '../../../ui/translate.ts';
 import { download } from '../../islands/download.ts';
-import { lessons, placeTitle } from '../lesson-index.ts';
+import { lessons, titleOfStep } from '../lesson-index.ts';
 import { Button, sortableTime } from '../shared-views.tsx';
 import { downloadSheet } from './download-sheet.ts';
 import { Corrections, GradeTable, gradeDetails, HardestSteps } from './grade-table.tsx';
@@ -27,7 +27,7 @@ const isByLesson = signal(false);
 export function GradesTab({ view }: ViewProps): VNode {
   const { learners, room, nowMs } = view;
   const begun = new Set(
-    learners.flatMap(({ passed }) => passed.map((place) => place.split('#')[0])),
+    learners.flatMap(({ passed }) => passed.map((stepKey) => stepKey.split('#')[0])),
   );
   const counts = ({ id }: ClassLesson) => chosen.value[id] ?? begun.has(id);
   const grading = {
@@ -38,7 +38,7 @@ export function GradesTab({ view }: ViewProps): VNode {
   const { assignments } = room;
   const byAssignment =
     0 < assignments.length && !isByLesson.value
-      ? { assignments, labels: texts, titleOf: placeTitle, nowMs, timeOf: sortableTime }
+      ? { assignments, labels: texts, titleOf: titleOfStep, nowMs, timeOf: sortableTime }
       : undefined;
   return (
     <>

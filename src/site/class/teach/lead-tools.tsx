@@ -162,8 +162,8 @@ function TimerForm({ view }: ViewProps): VNode {
 }
 
 function LeadForm({ view, lesson: shown }: Omit<ToolProps, 'tool'>): VNode {
-  const [place, setPlace] = useState(`${shown?.id}#${shown?.steps[0]?.id}`);
-  const [lesson = '', step = null] = place.split('#');
+  const [stepKey, setPlace] = useState(`${shown?.id}#${shown?.steps[0]?.id}`);
+  const [lesson = '', step = null] = stepKey.split('#');
   return (
     <RequestForm
       label={texts.show}
@@ -178,7 +178,11 @@ function LeadForm({ view, lesson: shown }: Omit<ToolProps, 'tool'>): VNode {
     >
       <label>
         {texts.step}
-        <select name="step" value={place} onInput={(event) => setPlace(event.currentTarget.value)}>
+        <select
+          name="step"
+          value={stepKey}
+          onInput={(event) => setPlace(event.currentTarget.value)}
+        >
           {lessons.map(({ id, title, steps }) => (
             <optgroup key={id} label={title}>
               {steps.map((each) => (

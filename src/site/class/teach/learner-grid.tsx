@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { progressIn } from '../../../class/core/class-progress.ts';
 import type { ClassLesson } from '../../../class/grades/current-steps.ts';
 import { sourceOf } from '../../../class/grades/gradebook.ts';
 import type { LearnerView } from '../../../class/messages/server-messages.ts';
-import { progressIn } from '../../../class/room/room-progress.ts';
 import { fill } from '../../../ui/translate.ts';
 import { lessons } from '../lesson-index.ts';
 import { minutesAtStep, needOf } from './needs.ts';
@@ -56,8 +56,8 @@ function LearnerRow({ learner, lesson, nowMs }: RowProps): VNode {
     [learner, lesson, minutes],
   );
   const title = lessons.find(({ id }) => id === learner.lesson)?.title ?? texts.atStart;
-  const place = learner.lesson === lesson.id ? texts.working : title;
-  const state = learner.isOnline ? place : texts.offline;
+  const stepKey = learner.lesson === lesson.id ? texts.working : title;
+  const state = learner.isOnline ? stepKey : texts.offline;
   return (
     <tr
       data-learner={learner.id}
@@ -76,21 +76,21 @@ function LearnerRow({ learner, lesson, nowMs }: RowProps): VNode {
   );
 }
 
-function stepCell(learner: LearnerView, place: string, minutes: number): VNode {
+function stepCell(learner: LearnerView, stepKey: string, minutes: number): VNode {
   const cell = (kind: string, mark: string, label: string) => (
-    <td key={place}>
+    <td key={stepKey}>
       <span class="teach-cell" data-kind={kind} role="img" aria-label={label} title={label}>
         {mark}
       </span>
     </td>
   );
   const { failure, lesson, step, isOnline } = learner;
-  const source = sourceOf(learner, place);
+  const source = sourceOf(learner, stepKey);
   if (source !== undefined)
     return cell(source, { verified: '✓✓', reported: '✓', helped: '▷' }[source], texts[source]);
-  if (failure && `${failure.lesson}#${failure.step}` === place)
+  if (failure && `${failure.lesson}#${failure.step}` === stepKey)
     return cell('failed', `✕ ${failure.count}`, fill(texts.failedTimes, { count: failure.count }));
-  if (isOnline && `${lesson}#${step}` === place)
+  if (isOnline && `${lesson}#${step}` === stepKey)
     return cell('here', fill(texts.minutes, { minutes }), texts.here);
   return cell('ahead', '', texts.notPassed);
 }

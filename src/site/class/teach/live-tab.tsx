@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { commonLesson, progressIn } from '../../../class/core/class-progress.ts';
 import type { ClassLesson } from '../../../class/grades/current-steps.ts';
-import { commonLesson, progressIn } from '../../../class/room/room-progress.ts';
 import { fill } from '../../../ui/translate.ts';
 import { lessons, stepTitle } from '../lesson-index.ts';
 import { Button } from '../shared-views.tsx';

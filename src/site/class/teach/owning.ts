@@ -16,7 +16,8 @@ export function titleOf({ title, room }: ClassSummary): string {
 /** The classes of the server, for its owner. Each has a connection of its own, because other servers may lead some. */
 class Owning {
   readonly classes = signal<Readonly<Record<number, ClassSummary>>>({});
-  readonly #rooms: { readonly connection: ClassConnection; readonly entered: Promise<void> }[] = [];
+  readonly #classes: { readonly connection: ClassConnection; readonly entered: Promise<void> }[] =
+    [];
 
   /** The open classes other than the one that the page shows. */
   get others(): readonly ClassSummary[] {
@@ -25,9 +26,9 @@ class Owning {
     );
   }
 
-  /** Connects the first `count` rooms. */
+  /** Connects the first `count` classes. */
   follow(count: number): void {
-    while (this.#rooms.length < count) this.#connect(this.#rooms.length);
+    while (this.#classes.length < count) this.#connect(this.#classes.length);
   }
 
   #connect(room: number): void {
@@ -42,18 +43,18 @@ class Owning {
         resolve();
       },
     });
-    this.#rooms.push({ connection, entered });
+    this.#classes.push({ connection, entered });
   }
 
   /** Resolves with '' when the server has stored the change, or else with the cause in words. */
-  async request(room: number, message: OwnerMessage): Promise<string> {
-    const reply = await this.#rooms[room]?.connection.request(message, patienceMs);
+  async request(classNumber: number, message: OwnerMessage): Promise<string> {
+    const reply = await this.#classes[classNumber]?.connection.request(message, patienceMs);
     return causes[reply?.outcome ?? 'lost'];
   }
 
   /** Moves a learner of the page's class to another one. Resolves like `request`. */
   async move(learner: string, to: number): Promise<string> {
-    const { connection } = this.#rooms[teaching.room ?? 0] ?? {};
+    const { connection } = this.#classes[teaching.room ?? 0] ?? {};
     const reply = await connection?.request({ type: 'move-out', learner }, patienceMs);
     if (typeof reply?.result !== 'string') return causes[reply?.outcome ?? 'lost'];
     return await this.request(to, { type: 'move-in', text: reply.result });
@@ -61,11 +62,11 @@ class Owning {
 
   /** Adds a class, and sends it its first requests. Resolves like `request`. */
   async add(...first: readonly OwnerMessage[]): Promise<string> {
-    const reply = await this.#rooms[0]?.connection.request({ type: 'add-class' }, patienceMs);
+    const reply = await this.#classes[0]?.connection.request({ type: 'add-class' }, patienceMs);
     if (reply === undefined) return texts.notConfirmed;
     if (typeof reply.result !== 'number') return causes[reply.outcome];
     this.follow(reply.result + 1);
-    await this.#rooms[reply.result]?.entered;
+    await this.#classes[reply.result]?.entered;
     for (const message of first) {
       const cause = await this.request(reply.result, message);
       if (cause !== '') return cause;

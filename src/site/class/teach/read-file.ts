@@ -2,7 +2,7 @@ import { CheckedFileError, readCheckedBlob } from '../../../course/model/checked
 import { fill } from '../../../ui/translate.ts';
 import { texts } from './texts.ts';
 
-/** Reads a hand-in file or a backup. Rejects with an Error whose message names the file and the cause. */
+/** Reads a submission file or a backup. Rejects with an Error whose message names the file and the cause. */
 export async function readChosenFile<Data>(
   file: File,
   bytesMax: number,

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { RoomView } from '../../../class/messages/server-messages.ts';
+import type { ClassOverview } from '../../../class/messages/server-messages.ts';
 import { fill } from '../../../ui/translate.ts';
 import { siteAddress } from '../../site-url.ts';
 import { Button } from '../shared-views.tsx';
@@ -86,7 +86,7 @@ function AssistantsRoster({ view }: ViewProps): VNode {
 function People({ view: { learners, waiting, room } }: ViewProps): VNode {
   const mayChange = !teaching.isAssistant;
   const row = (
-    { id, number, name }: RoomView['removed'][number],
+    { id, number, name }: ClassOverview['removed'][number],
     state: string,
     actions: VNode | false,
   ) => (

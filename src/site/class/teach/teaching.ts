@@ -3,8 +3,8 @@ import { withCurrentSteps } from '../../../class/grades/current-steps.ts';
 import type { InstructorMessage } from '../../../class/messages/client-messages.ts';
 import type {
   BoardView,
+  ClassOverview,
   LearnerView,
-  RoomView,
   ServerMessage,
   SharedScreen,
 } from '../../../class/messages/server-messages.ts';
@@ -19,7 +19,7 @@ import { steady } from './steady.ts';
 import { texts } from './texts.ts';
 
 export interface ClassView {
-  readonly room: RoomView;
+  readonly room: ClassOverview;
   readonly board: BoardView;
   /** By student number, then in the order of joining. A learner's row never moves because of a result. */
   readonly learners: readonly LearnerView[];
@@ -72,7 +72,7 @@ class Teaching {
   });
   readonly #current = new Map<string, LearnerView>();
   readonly #publishSoon = steady(() => this.#publish());
-  #room: RoomView | undefined;
+  #class: ClassOverview | undefined;
   #board: BoardView | undefined;
   #serverAheadMs = 0;
 
@@ -81,14 +81,14 @@ class Teaching {
     setInterval(this.#publishSoon, 30_000);
   }
 
-  /** The room that the owner has chosen. Undefined for the room of the link. */
+  /** The class that the owner has chosen. Undefined for the class of the link. */
   get room(): number | undefined {
-    const [room, token] = this.#opened.value.split(' ');
-    return token === this.token ? Number(room) : undefined;
+    const [klass, token] = this.#opened.value.split(' ');
+    return token === this.token ? Number(klass) : undefined;
   }
 
-  openClass(room: number): void {
-    this.#opened.value = `${room} ${this.token}`;
+  openClass(classNumber: number): void {
+    this.#opened.value = `${classNumber} ${this.token}`;
     location.reload();
   }
 
@@ -136,7 +136,7 @@ class Teaching {
         this.stored.clear();
         this.#current.clear();
         for (const learner of message.learners) this.#put(learner);
-        this.#room = message.room;
+        this.#class = message.room;
         this.observerToken = message.observerToken;
         this.linkToken = message.linkToken;
         this.assistantToken = message.assistantToken;
@@ -155,7 +155,7 @@ class Teaching {
         this.#current.delete(message.learner);
         break;
       case 'room':
-        this.#room = message.room;
+        this.#class = message.room;
         break;
       case 'board':
         this.#board = message.board;
@@ -186,13 +186,13 @@ class Teaching {
   }
 
   #publish(): void {
-    if (this.#room === undefined || this.#board === undefined) return;
+    if (this.#class === undefined || this.#board === undefined) return;
     const all = [...this.#current.values()].sort(
       (a, b) =>
         Number(a.number === '') - Number(b.number === '') || byNumber.compare(a.number, b.number),
     );
     this.view.value = {
-      room: this.#room,
+      room: this.#class,
       board: this.#board,
       learners: all.filter(({ isWaiting }) => !isWaiting),
       waiting: all.filter(({ isWaiting }) => isWaiting),

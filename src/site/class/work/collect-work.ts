@@ -1,5 +1,5 @@
-import { handInBytesMax, jsonBytes, lessonBytesMax } from '../../../class/work/work-limits.ts';
-import type { HandInFiles } from '../../../class/work/work-schemas.ts';
+import { jsonBytes, lessonBytesMax, submissionBytesMax } from '../../../class/work/work-limits.ts';
+import type { SubmittedFiles } from '../../../class/work/work-schemas.ts';
 import { readAllDrafts } from '../../work/drafts.ts';
 import { type FileList, filesOf, listOf } from '../../work/file-list.ts';
 import { heldLab } from '../../work/flush.ts';
@@ -12,19 +12,19 @@ export async function readEditedFiles(id: string): Promise<FileList> {
 }
 
 /**
- * Returns the files for a hand-in, and the names of those that do not fit. A lesson whose lab runs in this tab gives the
+ * Returns the files for a submission, and the names of those that do not fit. A lesson whose lab runs in this tab gives the
  * files on the screen. Call `flush` first.
  */
 export async function collectFiles(
   lessons: readonly string[],
-): Promise<{ readonly files: HandInFiles; readonly leftOut: readonly string[] }> {
-  const files: HandInFiles = {};
+): Promise<{ readonly files: SubmittedFiles; readonly leftOut: readonly string[] }> {
+  const files: SubmittedFiles = {};
   const leftOut: string[] = [];
   for (const lesson of lessons) {
     const stored = await readProgress({ id: lesson, contentHash: '' });
     const onScreen = heldLab()?.lessonId === lesson ? await heldLab()?.files() : undefined;
     const own = Object.entries(listOf(onScreen ?? stored.files)).filter(([key]) => isOwnWork(key));
-    const bytesMax = Math.min(lessonBytesMax, handInBytesMax - jsonBytes(files) - 200);
+    const bytesMax = Math.min(lessonBytesMax, submissionBytesMax - jsonBytes(files) - 200);
     const fitted = fitFiles({}, Object.fromEntries(own), bytesMax);
     if (0 < Object.keys(fitted.list).length) files[lesson] = filesOf(fitted.list);
     leftOut.push(...fitted.leftOut, ...(stored.leftOut ?? []).filter(isOwnWork));
@@ -39,6 +39,6 @@ export function unsavedIn(lessons: readonly string[]): readonly string[] {
     .map((name) => name.slice(name.lastIndexOf('/') + 1));
 }
 
-export function lessonsOf(places: readonly string[]): readonly string[] {
-  return [...new Set(places.map((place) => place.slice(0, place.indexOf('#'))))];
+export function lessonsOf(stepKeys: readonly string[]): readonly string[] {
+  return [...new Set(stepKeys.map((stepKey) => stepKey.slice(0, stepKey.indexOf('#'))))];
 }

@@ -1,4 +1,4 @@
-import type { HandInFiles } from '../../../class/work/work-schemas.ts';
+import type { SubmittedFiles } from '../../../class/work/work-schemas.ts';
 import { listOf } from '../../work/file-list.ts';
 
 /** Returns a name for a file or folder that Windows accepts, and that cannot leave its folder. */
@@ -13,7 +13,7 @@ export function safeName(text: string): string {
 
 /** Returns the entries of a zip with a folder for each learner. No two differ only in case. */
 export function zipEntries(
-  handIns: readonly { readonly folder: string; readonly files: HandInFiles }[],
+  submissions: readonly { readonly folder: string; readonly files: SubmittedFiles }[],
 ): Readonly<Record<string, string>> {
   const taken = new Set<string>();
   const unique = (name: string) => {
@@ -22,7 +22,7 @@ export function zipEntries(
     taken.add(free.toLowerCase());
     return free;
   };
-  const entries = handIns.flatMap(({ folder, files }) => {
+  const entries = submissions.flatMap(({ folder, files }) => {
     const top = unique(safeName(folder));
     return Object.entries(files).flatMap(([lesson, saved]) =>
       Object.entries(listOf(saved)).map(([key, text]) => {

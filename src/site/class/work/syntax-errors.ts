@@ -1,9 +1,9 @@
 import { transform } from 'sucrase';
-import type { HandInFiles } from '../../../class/work/work-schemas.ts';
+import type { SubmittedFiles } from '../../../class/work/work-schemas.ts';
 import { listOf } from '../../work/file-list.ts';
 
 /** Returns a line for each program that the lab's Node cannot parse, such as `Count.ts: Unexpected token (3:7)`. */
-export function syntaxErrorsIn(files: HandInFiles): readonly string[] {
+export function syntaxErrorsIn(files: SubmittedFiles): readonly string[] {
   return Object.values(files)
     .flatMap((each) => Object.entries(listOf(each)))
     .filter(([path]) => /\.[cm]?[jt]s$/.test(path))

@@ -1,17 +1,17 @@
 import { Orientation, type SerializedDockview } from 'dockview';
 import { type Layout, type Split, split, totalShare } from './layout.ts';
-import type { Room } from './plan-layout.ts';
+import type { Space } from './plan-layout.ts';
 
 type Grid = SerializedDockview['grid'];
 type GridNode = Grid['root'];
 
 /** Translates a layout into dockview's grid. Its levels alternate between rows and columns, and have sizes in pixels. */
-export function toGrid(layout: Layout, room: Room): Grid {
+export function toGrid(layout: Layout, space: Space): Grid {
   const root: Split = 'parts' in layout ? layout : { direction: 'row', parts: [layout], share: 1 };
   const isRow = root.direction === 'row';
-  const [along, across] = isRow ? [room.width, room.height] : [room.height, room.width];
+  const [along, across] = isRow ? [space.width, space.height] : [space.height, space.width];
   const orientation = isRow ? Orientation.HORIZONTAL : Orientation.VERTICAL;
-  return { ...room, orientation, root: toNode(root, across, along) };
+  return { ...space, orientation, root: toNode(root, across, along) };
 }
 
 /** `size` is the node's extent in its parent's direction, `span` the one that its parts share. */

@@ -16,7 +16,7 @@ import { type Layout, stacksOf } from './layout.ts';
 import { labelOf, type Pane } from './pane.ts';
 import { PaneActions, PaneTab } from './pane-header.tsx';
 import { gap } from './plan-heights.ts';
-import type { Room } from './plan-layout.ts';
+import type { Space } from './plan-layout.ts';
 
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
@@ -72,7 +72,7 @@ export class Dock {
     element.addEventListener('pointerdown', (event) => this.#watchSash(event), true);
   }
 
-  get room(): Room {
+  get space(): Space {
     const { clientWidth: width, clientHeight: height } = this.#options.element;
     return { width, height };
   }
@@ -102,18 +102,18 @@ export class Dock {
   /** Rearranges the panes. The keyboard's focus stays where it is. */
   load(layout: Layout | undefined): void {
     const focused = document.activeElement;
-    const { room } = this;
+    const { space } = this;
     const ids = stacksOf(layout).flatMap(({ panes }) => panes);
     const active = stacksOf(layout).find(({ front }) => front === this.active.value)?.front;
     this.#isLoading = true;
-    this.#api.layout(room.width, room.height);
+    this.#api.layout(space.width, space.height);
     if (layout === undefined) this.#api.clear();
     else {
       const panels = Object.fromEntries(
         ids.map((id) => [id, panelOf(id, this.#titleOf(this.#pane(id)))]),
       );
       const activeGroup = active ?? stacksOf(layout)[0]?.front ?? '';
-      const state = { grid: toGrid(layout, room), panels, activeGroup };
+      const state = { grid: toGrid(layout, space), panels, activeGroup };
       this.#api.fromJSON(state, { reuseExistingPanels: true });
     }
     this.#isLoading = false;

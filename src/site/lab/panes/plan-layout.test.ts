@@ -8,7 +8,7 @@ import { fitLayout, planLayout } from './plan-layout.ts';
 import { panesOfStep } from './step-panes.ts';
 
 /** The lab's room in a window of 1366 × 650. */
-const room = { width: 834, height: 572 };
+const space = { width: 834, height: 572 };
 const [header, row] = [32, 17];
 const names = ['worker1', 'worker1-2', 'worker2', 'worker3', 'file:worker1:/a.ts', 'files'];
 const panes = fc.shuffledSubarray([...names, 'cluster', 'topology', 'topic:a', 'preview'], {
@@ -39,10 +39,10 @@ function expectWish(layout, { open, shown }) {
 
 test('each open pane has one place, and each shown pane is in front, also in the learner’s layout', () => {
   const property = fc.property(wish, wish, (first, second) => {
-    const planned = planLayout(first, room);
+    const planned = planLayout(first, space);
     expectWish(planned, first);
     expectWish(fitLayout(planned, second), second);
-    expect(sizesOf(fitLayout(planned, first), room)).toEqual(sizesOf(planned, room));
+    expect(sizesOf(fitLayout(planned, first), space)).toEqual(sizesOf(planned, space));
   });
   fc.assert(property, { seed: 1 });
 });
@@ -59,7 +59,7 @@ const lessons = readdirSync('lessons', { recursive: true })
   .map((path) => path.slice(0, -'/lab.yaml'.length));
 
 /** Returns each pane's width, and its height below the header. */
-function arranged(shown, use, { width, height } = room) {
+function arranged(shown, use, { width, height } = space) {
   const layout = planLayout({ shown, open: shown }, { width, height });
   const fitted = withHeights(layout, { ...unused, ...use }, { height, header, row });
   const count = fitted.direction === 'column' ? fitted.parts.length : 1;
@@ -77,7 +77,7 @@ const rowsOf = (sizes) =>
 
 test.for(lessons)('each step of %s has room for the terminal in use and the editor', (id) => {
   const { lab } = readWords(`lessons/${id}/en.mdx`, readLab({ root: '.', id }).lab);
-  for (const size of [room, { width: 1388, height: 1002 }]) {
+  for (const size of [space, { width: 1388, height: 1002 }]) {
     for (const step of lab.steps) {
       const shown = panesOfStep(lab, step.id);
       const rowsMin = shown.every((pane) => isTerminal(pane) || pane === 'cluster') ? 12 : 6;

@@ -17,7 +17,7 @@ export interface Wish {
 }
 
 /** In CSS pixels. */
-export interface Room {
+export interface Space {
   readonly width: number;
   readonly height: number;
 }
@@ -30,7 +30,7 @@ const narrowWidth = 600;
  * Arranges panes in one column: the cluster, then the editor and the drawings side by side, then each terminal at full
  * width. `withHeights` shares the height among these rows.
  */
-export function planLayout({ shown, open }: Wish, { width }: Room): Layout | undefined {
+export function planLayout({ shown, open }: Wish, { width }: Space): Layout | undefined {
   const panes = isNarrow(width) ? onPhone(shown) : shown;
   const views = panes.filter((pane) => !isTerminal(pane) && pane !== 'cluster');
   // By machine and number, so that terminals keep their order from step to step.

@@ -41,7 +41,7 @@ export class Workbench {
       text,
       panes: this.#panes,
       onClose: (pane) => this.close(pane),
-      onRearranged: () => this.#keepLayout(this.dock.layout),
+      onRearranged: () => this.#saveLayout(this.dock.layout),
       onViewChanged: () => this.#tellSeen(),
       onRestored: () => {
         if (this.#isStepWaiting) this.show(this.#ofStep);
@@ -109,7 +109,7 @@ export class Workbench {
     const { visible } = this.dock;
     if (!visible.includes(pane)) {
       const current = [...this.#shown.filter((id) => visible.includes(id)), ...visible];
-      this.#shown = withPane([...new Set(current)], pane, this.dock.room.width);
+      this.#shown = withPane([...new Set(current)], pane, this.dock.space.width);
       this.#arrange();
       const displaced = visible.filter((id) => !this.dock.visible.includes(id));
       this.#displaced.set(pane, displaced);
@@ -142,8 +142,8 @@ export class Workbench {
   };
 
   #withHeights(layout: Layout): Layout {
-    const { room, header } = this.dock;
-    return withHeights(layout, this.#use, { height: room.height, header, row: rowHeight.peek() });
+    const { space, header } = this.dock;
+    return withHeights(layout, this.#use, { height: space.height, header, row: rowHeight.peek() });
   }
 
   get #use(): Use {
@@ -198,7 +198,7 @@ export class Workbench {
 
   /** Forgets the learner's layout, and shows the step's panes again. */
   resetLayout(): void {
-    this.#keepLayout(undefined);
+    this.#saveLayout(undefined);
     this.show(this.#ofStep);
   }
 
@@ -208,7 +208,7 @@ export class Workbench {
     return [...this.#panes.keys()].filter((other) => kindOf(other) === 'file').slice(-1);
   }
 
-  #keepLayout(layout: Layout | undefined): void {
+  #saveLayout(layout: Layout | undefined): void {
     this.ownLayout.value = layout;
     storeOwnLayout(this.#lessonId, layout);
   }
@@ -218,7 +218,7 @@ export class Workbench {
     const shown = this.#shown.filter((pane) => this.#panes.has(pane));
     const wish = { open, shown: shown.length === 0 ? open.slice(0, 1) : shown };
     const own = this.ownLayout.value;
-    const planned = planLayout(wish, this.dock.room);
+    const planned = planLayout(wish, this.dock.space);
     this.dock.load(
       own === undefined ? planned && this.#withHeights(planned) : fitLayout(own, wish),
     );

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { changesOf } from '../../../lab/runtime/kernel/change-snapshot.ts';
 import { Kernel } from '../../../lab/runtime/kernel/kernel.ts';
-import { toOverlay } from '../keeping/restore.ts';
+import { toOverlay } from '../saving/restore.ts';
 import { LabSteps } from './lab-steps.ts';
 
 vi.mock('virtual:brokerlab/course', () => ({ course: {} }));

@@ -4,8 +4,8 @@ import '@xterm/xterm/css/xterm.css';
 import type { Sandbox, SandboxProcess } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { LessonTexts } from '../../i18n/lesson-en.ts';
-import type { KeptScreen } from '../keeping/kept-screens.ts';
 import type { EditHow, OutputMark } from '../running-lab.ts';
+import type { SavedScreen } from '../saving/saved-screens.ts';
 import { OutputMarks } from './output-marks.ts';
 import { printedLines } from './printed-lines.ts';
 import { ctrlC, ShellWatch } from './shell-watch.ts';
@@ -182,12 +182,12 @@ export class TerminalView {
   }
 
   /** Returns what the terminal needs to continue on another page. */
-  toKept(): KeptScreen {
+  toSaved(): SavedScreen {
     return { ...this.shell.place, text: this.screen(), running: this.running.peek() };
   }
 
   /** Shows the screen of an earlier page and names the program that ended with it. Call it before `runShell`. */
-  continueFrom({ text, running, ...place }: KeptScreen): void {
+  continueFrom({ text, running, ...place }: SavedScreen): void {
     const { endedWithPage, programEndedWithPage } = this.#options.text;
     const note = running === '' ? endedWithPage : fill(programEndedWithPage, { running });
     this.print(`${text}\n\u001b[36m${note}\u001b[0m\n`.replaceAll('\n', '\r\n'));

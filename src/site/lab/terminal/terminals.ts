@@ -8,7 +8,6 @@ import type { LessonContext } from '../../islands/lesson-context.ts';
 import { labStarted } from '../../islands/page-signals.ts';
 import { isConfined } from '../../playground/confinement.ts';
 import { afterActiveTime } from '../active-time.ts';
-import type { KeptScreens } from '../keeping/kept-screens.ts';
 import { terminalTitle } from '../panes/step-panes.ts';
 import type { Workbench } from '../panes/workbench.ts';
 import type {
@@ -18,6 +17,7 @@ import type {
   RunOutcome,
   TerminalCommand,
 } from '../running-lab.ts';
+import type { SavedScreens } from '../saving/saved-screens.ts';
 import type { ShownCommand } from '../steps/steps-lab.ts';
 import { readFlag } from '../stored-flag.ts';
 import { isCrash } from './exit-status.ts';
@@ -54,7 +54,7 @@ export class Terminals implements LabTerminals {
   #isReady = false;
   #lastUsed = '';
   /** Screens to show above the first prompts. */
-  #kept: KeptScreens = {};
+  #kept: SavedScreens = {};
   /** Where the shells of the last machines were, by terminal. */
   #places = new Map<string, ShellPlace>();
   /** Shells wait for this. */
@@ -72,7 +72,7 @@ export class Terminals implements LabTerminals {
    * Opens a terminal on each machine, and the further ones of the stored screens. Resolves when the
    * first terminal shows its prompt.
    */
-  async attach(sandbox: Sandbox, kept: KeptScreens, shown: readonly string[]): Promise<void> {
+  async attach(sandbox: Sandbox, kept: SavedScreens, shown: readonly string[]): Promise<void> {
     const { context, workbench } = this.#options;
     const { lab } = context.lesson;
     this.#sandbox = sandbox;
@@ -102,8 +102,8 @@ export class Terminals implements LabTerminals {
   }
 
   /** Returns the state of every terminal, by id. */
-  screens(): KeptScreens {
-    return Object.fromEntries([...this.#views].map(([id, view]) => [id, view.toKept()]));
+  screens(): SavedScreens {
+    return Object.fromEntries([...this.#views].map(([id, view]) => [id, view.toSaved()]));
   }
 
   /**

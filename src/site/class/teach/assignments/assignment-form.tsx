@@ -7,7 +7,7 @@ import type { Assignment, MarksChoice } from '../../../../class/work/work-schema
 import { checksumOf } from '../../../../course/model/checksum.ts';
 import { fill } from '../../../../ui/translate.ts';
 import { newMessageId } from '../../class-connection.ts';
-import { assignable, placeTitle } from '../../lesson-index.ts';
+import { assignable, titleOfStep } from '../../lesson-index.ts';
 import { type Fields, timeText } from '../../shared-views.tsx';
 import { Action, RequestForm } from '../requests.tsx';
 import { teaching } from '../teaching.ts';
@@ -165,7 +165,7 @@ function MarksQuestion({
 
 interface Choosing {
   readonly chosen: ReadonlySet<string>;
-  choose(places: ReadonlySet<string>): void;
+  choose(stepKeys: ReadonlySet<string>): void;
 }
 
 /** Lists the lessons of the saved assignment first. */
@@ -175,19 +175,19 @@ function StepChoice({
   choose,
 }: Choosing & Pick<FormProps, 'assignment'>): VNode {
   const isSaved = ({ id }: ClassLesson) =>
-    assignment?.steps.some((place) => place.startsWith(`${id}#`));
+    assignment?.steps.some((stepKey) => stepKey.startsWith(`${id}#`));
   const lessons = [...assignable.filter(isSaved), ...assignable.filter((each) => !isSaved(each))];
   return (
     <div class="class-stack">
       <small>{fill(texts.chosenSteps, { count: chosen.size })}</small>
       <fieldset class="teach-steps" aria-label={texts.steps}>
         {(assignment?.steps ?? [])
-          .filter((place) => !allSteps.includes(place))
-          .map((place) => (
+          .filter((stepKey) => !allSteps.includes(stepKey))
+          .map((stepKey) => (
             <Tick
-              key={place}
-              label={placeTitle(place)}
-              places={[place]}
+              key={stepKey}
+              label={titleOfStep(stepKey)}
+              places={[stepKey]}
               chosen={chosen}
               choose={choose}
             />
@@ -202,11 +202,11 @@ function StepChoice({
 
 /** A lesson shows its steps once one of them is chosen. */
 function LessonSteps({ lesson, ...choosing }: Choosing & { readonly lesson: ClassLesson }): VNode {
-  const places = lesson.steps.map(({ id }) => `${lesson.id}#${id}`);
+  const stepKeys = lesson.steps.map(({ id }) => `${lesson.id}#${id}`);
   return (
     <div>
-      <Tick label={lesson.title} places={places} {...choosing} />
-      {places.some((place) => choosing.chosen.has(place)) &&
+      <Tick label={lesson.title} places={stepKeys} {...choosing} />
+      {stepKeys.some((stepKey) => choosing.chosen.has(stepKey)) &&
         lesson.steps.map(({ id, title }) => (
           <Tick key={id} label={title} places={[`${lesson.id}#${id}`]} {...choosing} />
         ))}
@@ -220,7 +220,7 @@ function Tick({
   chosen,
   choose,
 }: Choosing & { readonly label: string; readonly places: readonly string[] }): VNode {
-  const isOn = places.some((place) => chosen.has(place));
+  const isOn = places.some((stepKey) => chosen.has(stepKey));
   const toggle = () =>
     choose(
       new Set(isOn ? [...chosen].filter((each) => !places.includes(each)) : [...chosen, ...places]),

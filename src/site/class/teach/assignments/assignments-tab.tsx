@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
 import type { Grade } from '../../../../class/grades/grade.ts';
-import { handInText, isOverdue, sourcesText } from '../../../../class/grades/grade-words.ts';
+import { isOverdue, sourcesText, submissionText } from '../../../../class/grades/grade-words.ts';
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
 import type { Assignment } from '../../../../class/work/work-schemas.ts';
 import { checksumOf } from '../../../../course/model/checksum.ts';
@@ -15,9 +15,14 @@ import { teaching, type ViewProps } from '../teaching.ts';
 import { texts } from '../texts.ts';
 import { AssignmentCopy } from './assignment-copy.tsx';
 import { AssignmentForm } from './assignment-form.tsx';
-import { HandInImport } from './hand-in-import.tsx';
-import { HandInPanel } from './hand-in-panel.tsx';
-import { type AssignmentProps, downloadHandIns, recheckAll, recheckNews } from './hand-ins.ts';
+import { HomeworkImport } from './homework-import.tsx';
+import { SubmissionPanel } from './submission-panel.tsx';
+import {
+  type AssignmentProps,
+  downloadSubmissions,
+  recheckAll,
+  recheckNews,
+} from './submissions.ts';
 
 const chosen = signal('');
 
@@ -141,7 +146,7 @@ function Side({
     );
   if (learner !== undefined)
     return (
-      <HandInPanel
+      <SubmissionPanel
         key={learner.id + assignment.id}
         view={view}
         assignment={assignment}
@@ -156,7 +161,7 @@ function Side({
     );
   return (
     <aside class="teach-side" aria-label={texts.importHandIns}>
-      <HandInImport key={assignment.id} view={view} assignment={assignment} />
+      <HomeworkImport key={assignment.id} view={view} assignment={assignment} />
     </aside>
   );
 }
@@ -170,7 +175,7 @@ function Tools({ view, assignment }: AssignmentProps): VNode {
       <Action
         label={texts.downloadHandIns}
         disabled={isNone}
-        message={() => downloadHandIns(assignment, handedIn)}
+        message={() => downloadSubmissions(assignment, handedIn)}
       />
       <Action
         label={texts.recheckAll}
@@ -237,7 +242,7 @@ function GradeCells({
   nowMs,
   alike,
 }: {
-  /** The number of hand-ins with these programs, this one included. */
+  /** The number of submissions with these programs, this one included. */
   readonly alike: number;
   readonly nowMs: number;
   readonly grade: Grade | undefined;
@@ -268,7 +273,7 @@ function GradeCells({
       </td>
       <td>
         <span data-trouble={isOverdue(assignment, grade, nowMs)}>
-          {handInText(assignment, grade, { labels: texts, nowMs, timeOf: shortTimeText })}
+          {submissionText(assignment, grade, { labels: texts, nowMs, timeOf: shortTimeText })}
         </span>
         {0 < daysLate && (
           <small data-trouble="true">{fill(texts.lateMark, { days: daysLate })}</small>

@@ -1,4 +1,4 @@
-import type { HandInFiles } from '../../../../class/work/work-schemas.ts';
+import type { SubmittedFiles } from '../../../../class/work/work-schemas.ts';
 import { type LabReader, runChecks } from '../../../../course/model/check.ts';
 import { currentStepId } from '../../../../course/model/former-steps.ts';
 import type { Check } from '../../../../course/model/lesson.ts';
@@ -23,7 +23,7 @@ import {
 import { texts } from '../texts.ts';
 
 interface Work {
-  readonly files: HandInFiles;
+  readonly files: SubmittedFiles;
   /** The assignment's steps that the learner has passed, as `<lesson>#<step>`. */
   readonly assigned: readonly string[];
   /** All steps that the learner has passed. */
@@ -48,9 +48,9 @@ export async function recheck(
   const outcome: Recheck = { results: [], superseded: [] };
   for (const id of lessonsOf(assigned).filter((each) => !isDrill(each))) {
     const lesson = await fetchLesson(id);
-    const stepOf = (place: string) =>
-      place.startsWith(`${id}#`)
-        ? currentStepId(place.slice(id.length + 1), lesson.lab.formerSteps)
+    const stepOf = (stepKey: string) =>
+      stepKey.startsWith(`${id}#`)
+        ? currentStepId(stepKey.slice(id.length + 1), lesson.lab.formerSteps)
         : null;
     const done = new Set([...assigned, ...passed].map(stepOf));
     const steps = lesson.lab.steps.filter((step) => done.has(step.id));

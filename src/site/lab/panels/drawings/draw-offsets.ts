@@ -46,14 +46,14 @@ function groupRow(each: GroupPartition, text: DrawingTexts): Row {
   if (committed === undefined)
     return { name, note: text.noCommit, cells: [cell(end, 'ahead')], target };
   const lag = Math.max(0, end - committed);
-  const room = roomFor(end);
+  const space = cellsFor(end);
   const lookOf = (offset: number) => (offset < committed ? 'done' : 'waiting');
   // A long lag shows its two ends.
   const cells =
-    lag < room
-      ? cellsOf(Math.max(0, end - room), end, lookOf)
+    lag < space
+      ? cellsOf(Math.max(0, end - space), end, lookOf)
       : [
-          ...cellsOf(Math.max(0, committed - 1), committed + room - 3, lookOf),
+          ...cellsOf(Math.max(0, committed - 1), committed + space - 3, lookOf),
           more,
           cell(end - 1, 'waiting'),
         ];
@@ -91,7 +91,7 @@ function replicaRow(replica: Replica, of: ReplicatedPartition, text: DrawingText
   if (end === undefined) return { ...row, cells: [{ look: 'words', text: text.silent }] };
   if (end === 0) return { ...row, cells: [{ look: 'words', text: text.noRecords }] };
   const last = Math.max(...of.replicas.map(({ logEndOffset = 0 }) => logEndOffset));
-  const from = Math.max(0, last - roomFor(last));
+  const from = Math.max(0, last - cellsFor(last));
   const { highWatermark } = of;
   // Without a leader the high watermark is unknown. The ISR has at least what all its logs have.
   const ends = of.replicas.filter((each) => of.isr.includes(each.broker));
@@ -106,7 +106,7 @@ function replicaRow(replica: Replica, of: ReplicatedPartition, text: DrawingText
 }
 
 /** Returns how many cells with offsets of this length fit into a narrow pane. */
-function roomFor(offset: number): number {
+function cellsFor(offset: number): number {
   return Math.max(4, 8 - String(offset).length);
 }
 

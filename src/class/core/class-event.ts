@@ -1,0 +1,236 @@
+import { z } from 'zod';
+import { leadSchema, settingsSchema, timeZoneSchema } from '../messages/client-messages.ts';
+import { platformSchema } from '../platforms/platform-schemas.ts';
+import {
+  assignmentIdSchema,
+  assignmentSchema,
+  blobSchema,
+  lessonIdSchema,
+  marksChoiceSchema,
+  submissionSchema,
+} from '../work/work-schemas.ts';
+
+const learner = z.string();
+const atMs = z.number();
+
+/** `sinceMs` is when the class first had a time zone. Until then, a day late had 24 hours. */
+export const zoneSchema = z.strictObject({ name: timeZoneSchema, sinceMs: atMs });
+
+const pollSchema = z.strictObject({
+  id: z.string(),
+  question: z.string(),
+  options: z.array(z.string()),
+  isOpen: z.boolean(),
+});
+
+const hintSchema = z.strictObject({
+  id: z.string(),
+  text: z.string(),
+  command: z.string().nullable(),
+  isAccepted: z.boolean().nullable(),
+});
+
+/** Everything that the class knows about a learner. */
+export const learnerSchema = z.strictObject({
+  id: z.string(),
+  name: z.string(),
+  /** SHA-256 of the token that the learner's browser uses to come back. */
+  tokenHash: z.string(),
+  /** SHA-256 of the tokens that browsers got for the personal code. */
+  deviceHashes: z.array(z.string()).default([]),
+  /** How often the personal code was reset. */
+  codeEpoch: z.number().default(0),
+  /** The personal code from a backup, without a class. It counts until the next reset. */
+  restoredCode: z.string().optional(),
+  number: z.string().default(''),
+  userStem: z.string().optional(),
+  /** The issuer and the user's id at a learning platform, as JSON. */
+  platformUser: z.string().optional(),
+  isEnrolled: z.boolean().default(false),
+  isRemoved: z.boolean().default(false),
+  /** Whether the learner was removed by a move to another class. */
+  isMoved: z.boolean().optional(),
+  isWaiting: z.boolean(),
+  /** When the learner was last active, in ms since 1970. */
+  seenAtMs: atMs,
+  lesson: z.string().nullable(),
+  step: z.string().nullable(),
+  atStepSinceMs: atMs,
+  passed: z.array(z.string()),
+  /** When each step first passed. Earlier releases did not record it. */
+  passedAtMs: z.record(z.string(), atMs).default({}),
+  /** The edited files, by lesson. */
+  saved: z.record(lessonIdSchema, blobSchema).default({}),
+  submissions: z.record(assignmentIdSchema, submissionSchema).default({}),
+  verified: z.array(z.string()).default([]),
+  helped: z.array(z.string()).default([]),
+  /** When Show me first ran for each of `helped`. Earlier releases did not record it. */
+  helpedAtMs: z.record(z.string(), atMs).optional(),
+  /** The steps that a merge in release f787ccfa had wrongly counted as helped. */
+  wronglyHelped: z.array(z.string()).optional(),
+  failure: z
+    .strictObject({
+      lesson: z.string(),
+      step: z.string(),
+      found: z.string(),
+      expected: z.string().optional(),
+      count: z.number(),
+    })
+    .nullable(),
+  failures: z.array(z.strictObject({ place: z.string(), count: z.number(), found: z.string() })),
+  question: z
+    .strictObject({ text: z.string(), askedAtMs: atMs, claimedBy: z.string().nullable() })
+    .nullable(),
+  hint: hintSchema.nullable(),
+  /** The ids of the last checks and questions. A browser repeats each until it knows that it is stored. */
+  checkIds: z.array(z.string()),
+  vote: z.strictObject({ poll: z.string(), choice: z.number() }).nullable(),
+});
+
+/** A change in a class, as stored in the event log. The state of a class is always computed from its events. */
+export const classEventSchema = z.discriminatedUnion('type', [
+  z.strictObject({
+    type: z.literal('joined'),
+    learner,
+    name: z.string(),
+    tokenHash: z.string(),
+    isWaiting: z.boolean().default(false),
+    atMs,
+  }),
+  /** Replaces what earlier events say about this learner. */
+  z.strictObject({ type: z.literal('learner'), state: learnerSchema }),
+  z.strictObject({ type: z.literal('admitted'), learner }),
+  z.strictObject({
+    type: z.literal('moved'),
+    learner,
+    lesson: z.string(),
+    step: z.string().nullable(),
+    atMs,
+  }),
+  z.strictObject({
+    type: z.literal('checked'),
+    learner,
+    lesson: z.string(),
+    step: z.string(),
+    passed: z.boolean(),
+    found: z.string(),
+    expected: z.string().optional(),
+    id: z.string().optional(),
+    atMs,
+  }),
+  /** The server has found the step's result in the class's cluster. */
+  z.strictObject({ type: z.literal('verified'), learner, place: z.string() }),
+  z.strictObject({
+    type: z.literal('asked'),
+    learner,
+    question: z.string(),
+    id: z.string().optional(),
+    atMs,
+  }),
+  z.strictObject({ type: z.literal('claimed'), learner, by: z.string() }),
+  z.strictObject({ type: z.literal('resolved'), learner }),
+  z.strictObject({ type: z.literal('hinted'), learner: learner.nullable(), hint: hintSchema }),
+  z.strictObject({
+    type: z.literal('confirmed'),
+    learner,
+    hint: z.string(),
+    isAccepted: z.boolean(),
+  }),
+  z.strictObject({ type: z.literal('voted'), learner, poll: z.string(), choice: z.number() }),
+  z.strictObject({ type: z.literal('left'), learner }),
+  z.strictObject({
+    type: z.literal('removed'),
+    learner,
+    isRemoved: z.boolean(),
+    isMoved: z.boolean().optional(),
+  }),
+  z.strictObject({
+    type: z.literal('enrolled'),
+    learner,
+    name: z.string(),
+    number: z.string(),
+    atMs,
+  }),
+  z.strictObject({ type: z.literal('renamed'), learner, name: z.string(), number: z.string() }),
+  /** Release f787ccfa wrote no time. */
+  z.strictObject({
+    type: z.literal('merged'),
+    learner,
+    from: learner,
+    mergedAtMs: atMs.optional(),
+  }),
+  /** Adds the work from another class to a learner whom this class already has. */
+  z.strictObject({ type: z.literal('moved-in'), learner, state: learnerSchema }),
+  z.strictObject({ type: z.literal('signed-in'), learner, tokenHash: z.string(), atMs }),
+  z.strictObject({ type: z.literal('signed-out'), learner, tokenHash: z.string() }),
+  z.strictObject({ type: z.literal('code-reset'), learner }),
+  z.strictObject({ type: z.literal('helped'), learner, place: z.string(), atMs: atMs.optional() }),
+  z.strictObject({ type: z.literal('saved'), learner, lesson: z.string(), blob: blobSchema, atMs }),
+  z.strictObject({
+    type: z.literal('submitted'),
+    learner,
+    assignment: z.string(),
+    change: submissionSchema,
+  }),
+  /** `passed` is null for a step that could not be checked. A later step has replaced the program of `superseded` ones. */
+  z.strictObject({
+    type: z.literal('rechecked'),
+    learner,
+    assignment: z.string(),
+    results: z.array(
+      z.strictObject({ place: z.string(), passed: z.boolean().nullable(), found: z.string() }),
+    ),
+    superseded: z.array(z.string()),
+  }),
+  z.strictObject({ type: z.literal('withdrawn'), learner, assignment: z.string(), atMs }),
+  /** The results in a submission file, which was saved at `savedAtMs`. */
+  z.strictObject({
+    type: z.literal('imported'),
+    learner,
+    passed: z.array(z.string()),
+    helped: z.array(z.string()),
+    savedAtMs: atMs,
+    /** Absent in release 0.3.0, where a file changed nothing about a step that had already passed. */
+    isMerged: z.literal(true).optional(),
+  }),
+  z.strictObject({
+    type: z.literal('assigned'),
+    assignment: assignmentSchema,
+    marks: marksChoiceSchema.optional(),
+  }),
+  z.strictObject({ type: z.literal('zoned'), zone: zoneSchema }),
+  z.strictObject({ type: z.literal('unassigned'), assignment: z.string() }),
+  z.strictObject({ type: z.literal('launched'), learner, platformUser: z.string() }),
+  /** Only in class 0. They count for the whole server. */
+  z.strictObject({ type: z.literal('platforms'), platforms: z.array(platformSchema) }),
+  z.strictObject({ type: z.literal('titled'), title: z.string() }),
+  z.strictObject({ type: z.literal('archived'), isArchived: z.boolean() }),
+  z.strictObject({ type: z.literal('link-reset'), epoch: z.number() }),
+  z.strictObject({ type: z.literal('code-changed'), code: z.string() }),
+  z.strictObject({ type: z.literal('locked'), isLocked: z.boolean() }),
+  z.strictObject({ type: z.literal('cluster'), isOpen: z.boolean() }),
+  z.strictObject({ type: z.literal('settings'), settings: settingsSchema }),
+  z.strictObject({ type: z.literal('driver'), seat: z.string() }),
+  z.strictObject({ type: z.literal('announced'), text: z.string() }),
+  z.strictObject({ type: z.literal('led'), lead: leadSchema.nullable() }),
+  z.strictObject({ type: z.literal('polled'), poll: pollSchema }),
+  z.strictObject({ type: z.literal('timed'), endsAtMs: z.number().nullable() }),
+]);
+
+export type ClassEvent = z.infer<typeof classEventSchema>;
+export type LearnerState = z.infer<typeof learnerSchema>;
+export type Zone = z.infer<typeof zoneSchema>;
+export type Poll = z.infer<typeof pollSchema>;
+
+/** Port: storage for the events of a class. */
+export interface EventLog {
+  /** Resolves when the event is durable. Events become durable in the order of the calls. */
+  append(event: ClassEvent): Promise<void>;
+  /**
+   * Returns all events, oldest first. From then on, only this log appends: an append through a log that was read before
+   * rejects. So two servers can never write to one class.
+   */
+  read(): AsyncIterable<ClassEvent>;
+  /** Stores these events and then deletes all older ones. A crash leaves old and new events, or only new ones. */
+  restart(events: Iterable<ClassEvent>): Promise<void>;
+}

@@ -1,0 +1,15 @@
+import type { Members } from '../people/members.ts';
+import type { PersonalCodes } from '../people/secrets.ts';
+import type { ClassOptions, ClassPorts } from './class-ports.ts';
+import type { ClassState } from './class-state.ts';
+import type { Screens } from './screens.ts';
+
+/** What the helpers of a class read. */
+export interface ClassParts {
+  readonly ports: ClassPorts;
+  readonly options: ClassOptions;
+  readonly state: ClassState;
+  readonly members: Members;
+  readonly screens: Screens;
+  readonly codes: PersonalCodes;
+}

@@ -1,0 +1,161 @@
+import type { Lead, Settings } from '../messages/client-messages.ts';
+import type { PollView } from '../messages/server-messages.ts';
+import { Learners } from '../people/learners.ts';
+import type { Platform } from '../platforms/platform-schemas.ts';
+import type { Assignment, Submission } from '../work/work-schemas.ts';
+import type { ClassEvent, Poll, Zone } from './class-event.ts';
+
+type OwnEventType =
+  | 'learner'
+  | 'zoned'
+  | 'hinted'
+  | 'titled'
+  | 'archived'
+  | 'link-reset'
+  | 'assigned'
+  | 'unassigned'
+  | 'platforms';
+
+/** The state of a class, computed from its events. Only `replay` changes it. */
+export class ClassState {
+  readonly learners = new Learners();
+  readonly assignments = new Map<string, Assignment>();
+  /** The assignments that somebody has launched from a learning platform. */
+  readonly launched = new Set<string>();
+  zone: Zone | undefined;
+  platforms: readonly Platform[] = [];
+  title = '';
+  isArchived = false;
+  /** How often the owner has replaced the instructors' link. */
+  linkEpoch = 0;
+  code: string | undefined;
+  isLocked = false;
+  hasCluster = false;
+  settings: Settings = { learnersMax: 1_000, needsApproval: false, roster: [] };
+  /** The seat of the instructor who leads the class. */
+  driver: string | null = null;
+  announcement: string | null = null;
+  lead: Lead | null = null;
+  poll: Poll | null = null;
+  /** In ms since 1970. */
+  timerEndsAtMs: number | null = null;
+
+  replay(event: ClassEvent): void {
+    if (event.type === 'submitted') this.#noteLaunch(event.assignment, event.change);
+    switch (event.type) {
+      case 'learner':
+        this.learners.put(event.state);
+        for (const entry of Object.entries(event.state.submissions)) this.#noteLaunch(...entry);
+        return;
+      case 'zoned':
+        this.zone = event.zone;
+        return;
+      case 'hinted':
+        this.learners.hint(event);
+        return;
+      case 'assigned':
+        this.#assign(event);
+        return;
+      case 'unassigned':
+        this.assignments.delete(event.assignment);
+        this.learners.forgetAssignment(event.assignment);
+        return;
+      case 'platforms':
+        this.platforms = event.platforms;
+        return;
+      case 'titled':
+        this.title = event.title;
+        return;
+      case 'archived':
+        this.isArchived = event.isArchived;
+        return;
+      case 'link-reset':
+        this.linkEpoch = event.epoch;
+        return;
+      default:
+        this.#replaySetting(event);
+    }
+  }
+
+  #assign({
+    assignment,
+    marks = 'keep',
+  }: Extract<ClassEvent, { readonly type: 'assigned' }>): void {
+    const { id, points } = assignment;
+    const before = this.assignments.get(id)?.points ?? points;
+    if (before !== points) this.learners.changeMarks(id, marks, points / before);
+    this.learners.adoptTransferredWork(assignment);
+    this.assignments.set(id, assignment);
+  }
+
+  #noteLaunch(assignment: string, { activities, link }: Submission): void {
+    if (activities ?? link) this.launched.add(assignment);
+  }
+
+  #replaySetting(event: Exclude<ClassEvent, { readonly type: OwnEventType }>): void {
+    switch (event.type) {
+      case 'code-changed':
+        this.code = event.code;
+        return;
+      case 'locked':
+        this.isLocked = event.isLocked;
+        return;
+      case 'cluster':
+        this.hasCluster = event.isOpen;
+        return;
+      case 'settings':
+        this.settings = event.settings;
+        return;
+      case 'driver':
+        this.driver = event.seat;
+        return;
+      case 'announced':
+        this.announcement = event.text === '' ? null : event.text;
+        return;
+      case 'led':
+        this.lead = event.lead;
+        return;
+      case 'polled':
+        this.poll = event.poll;
+        return;
+      case 'timed':
+        this.timerEndsAtMs = event.endsAtMs;
+        return;
+      default:
+        this.learners.replay(event);
+    }
+  }
+
+  /** Returns the poll with its votes. The votes stay hidden while it is open, unless `isCounted` is set. */
+  pollView(isCounted: boolean): PollView | null {
+    const { poll } = this;
+    if (poll === null) return null;
+    if (poll.isOpen && !isCounted) return { ...poll, counts: null };
+    const counts = poll.options.map(() => 0);
+    for (const { vote } of this.learners.present) {
+      const count = counts[vote?.choice ?? -1];
+      if (vote?.poll === poll.id && count !== undefined) counts[vote.choice] = count + 1;
+    }
+    return { ...poll, counts };
+  }
+
+  /** Returns events that lead to this state. */
+  *events(): Generator<ClassEvent> {
+    if (this.code !== undefined) yield { type: 'code-changed', code: this.code };
+    if (0 < this.platforms.length) yield { type: 'platforms', platforms: [...this.platforms] };
+    if (this.title !== '') yield { type: 'titled', title: this.title };
+    if (this.zone !== undefined) yield { type: 'zoned', zone: this.zone };
+    if (this.isArchived) yield { type: 'archived', isArchived: true };
+    if (0 < this.linkEpoch) yield { type: 'link-reset', epoch: this.linkEpoch };
+    yield { type: 'locked', isLocked: this.isLocked };
+    yield { type: 'cluster', isOpen: this.hasCluster };
+    yield { type: 'settings', settings: this.settings };
+    if (this.driver !== null) yield { type: 'driver', seat: this.driver };
+    if (this.announcement !== null) yield { type: 'announced', text: this.announcement };
+    yield { type: 'led', lead: this.lead };
+    if (this.poll !== null) yield { type: 'polled', poll: this.poll };
+    yield { type: 'timed', endsAtMs: this.timerEndsAtMs };
+    for (const assignment of this.assignments.values()) yield { type: 'assigned', assignment };
+    for (const state of this.learners.all) yield { type: 'learner', state };
+  }
+}

@@ -1,0 +1,162 @@
+import type { Grade } from '../grades/grade.ts';
+import { gradesOf } from '../grades/grade-rules.ts';
+import type {
+  BoardView,
+  ClassOverview,
+  ClassSummary,
+  InstructorView,
+  LearnerView,
+} from '../messages/server-messages.ts';
+import { hashOf } from '../people/secrets.ts';
+import { originsOf } from '../work/transferred-work.ts';
+import type { Assignment } from '../work/work-schemas.ts';
+import { linkTokenFor } from './class-address.ts';
+import type { LearnerState } from './class-event.ts';
+import type { ClassParts } from './class-parts.ts';
+
+/** What browsers see of a class. */
+export class ClassViews {
+  readonly #class: ClassParts;
+
+  constructor(klass: ClassParts) {
+    this.#class = klass;
+  }
+
+  get linkToken(): string {
+    return linkTokenFor(
+      this.#class.ports.address.room,
+      this.#class.options.ownerToken,
+      this.#class.state.linkEpoch,
+    );
+  }
+
+  launchKeyOf(assignment: string): string {
+    return hashOf(`launch ${assignment} ${this.#class.options.instructorToken}`).slice(0, 32);
+  }
+
+  get summary(): ClassSummary {
+    const { title, isArchived, learners } = this.#class.state;
+    const { address, host } = this.#class.ports;
+    return {
+      room: address.room,
+      classCount: host.classCount,
+      title,
+      isArchived,
+      learnerCount: learners.present.length,
+      platforms: this.#class.state.platforms,
+      linkToken: this.linkToken,
+    };
+  }
+
+  get room(): ClassOverview {
+    const {
+      title,
+      isArchived,
+      code = '',
+      isLocked,
+      hasCluster,
+      settings,
+      driver,
+    } = this.#class.state;
+    const seats = new Map<string, InstructorView>();
+    for (const { member } of this.#class.members.with('instructor')) {
+      if (member.role !== 'instructor') continue;
+      const { seat, name, isAssistant } = member;
+      seats.set(seat, { seat, name, ...(isAssistant && { isAssistant }) });
+    }
+    const instructors = [...seats.values()];
+    const { brokers } = this.#class.ports.cluster;
+    const retentionMs = Number.isFinite(this.#class.options.retentionMs)
+      ? this.#class.options.retentionMs
+      : null;
+    const removed = [...this.#class.state.learners.all]
+      .filter(({ isRemoved }) => isRemoved)
+      .map(({ id, name, number, seenAtMs }) => ({ id, name, number, seenAtMs }));
+    return {
+      title,
+      isArchived,
+      assignments: [...this.#class.state.assignments.values()],
+      timeZone: this.#class.state.zone?.name ?? null,
+      launchKeys: Object.fromEntries(
+        Array.from(this.#class.state.assignments.keys(), (id) => [id, this.launchKeyOf(id)]),
+      ),
+      code,
+      isLocked,
+      hasCluster,
+      brokers,
+      settings,
+      driver,
+      instructors,
+      retentionMs,
+      removed,
+    };
+  }
+
+  /** Returns what the class sees. Learners see votes only when the poll has ended. */
+  board(hasCounts: boolean): BoardView {
+    const { announcement, lead, timerEndsAtMs, learners } = this.#class.state;
+    return {
+      nowMs: this.#class.ports.clock.nowMs(),
+      announcement,
+      lead,
+      isLocked: this.#class.state.isLocked,
+      isShowMeOff: this.#class.state.settings.isShowMeOff === true,
+      timer: timerEndsAtMs === null ? null : { endsAtMs: timerEndsAtMs },
+      poll: this.#class.state.pollView(hasCounts),
+      shown: learners.get(this.#class.screens.shown ?? '')?.name ?? null,
+    };
+  }
+
+  learner(id: string): LearnerView | undefined {
+    const learner = this.#class.state.learners.get(id);
+    if (learner === undefined || learner.isRemoved) return undefined;
+    const { tokenHash, deviceHashes, codeEpoch, userStem, isRemoved, checkIds, vote, ...rest } =
+      learner;
+    const { restoredCode, passedAtMs, saved, submissions, platformUser, ...results } = rest;
+    const { helpedAtMs, wronglyHelped, isMoved, ...shown } = results;
+    const transferred = originsOf(learner).map((assignment) => ({
+      assignment,
+      points: this.#pointsIn(assignment, learner),
+    }));
+    const isOnline = this.#class.members.isOnline(id);
+    return {
+      ...shown,
+      isOnline,
+      grades: this.gradesOf(learner),
+      ...(0 < transferred.length && { transferred }),
+      personalCode: this.#class.codes.of(learner),
+      ...this.#class.screens.consentsOf(id),
+    };
+  }
+
+  #pointsIn(assignment: Assignment, learner: LearnerState): number {
+    const { zone, launched } = this.#class.state;
+    const graded = { assignments: new Map([[assignment.id, assignment]]), zone, launched };
+    return gradesOf(learner, graded, this.#class.options.formerSteps)[0]?.points ?? 0;
+  }
+
+  gradesOf(learner: LearnerState): readonly Grade[] {
+    return gradesOf(learner, this.#class.state, this.#class.options.formerSteps);
+  }
+
+  learners(): readonly LearnerView[] {
+    return [...this.#class.state.learners.all].flatMap(({ id }) => this.learner(id) ?? []);
+  }
+}
+
+/** Removes what a projector must not show. */
+export function anonymous({ transferred, ...learner }: LearnerView): LearnerView {
+  const failures = learner.failures.map((each) => ({ ...each, found: '' }));
+  const failure = learner.failure === null ? null : { ...learner.failure, found: '', expected: '' };
+  return {
+    ...learner,
+    name: '',
+    number: '',
+    personalCode: '',
+    grades: [],
+    question: null,
+    hint: null,
+    failure,
+    failures,
+  };
+}

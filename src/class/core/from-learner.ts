@@ -1,0 +1,107 @@
+import type { LearnerMessage, LearnerRequest } from '../messages/client-messages.ts';
+import { type Connection, send } from '../people/members.ts';
+import { dismiss, remove, unseat } from '../people/removal.ts';
+import { hashOf } from '../people/secrets.ts';
+import { submit, withdraw } from '../work/assignments.ts';
+import { readFiles, saveFiles } from '../work/saved-files.ts';
+import type { HostedClass } from './hosted-class.ts';
+
+/** Does what a learner's browser asks for. */
+export async function fromLearner(
+  klass: HostedClass,
+  connection: Connection,
+  { learner, message }: { readonly learner: string; readonly message: LearnerMessage },
+): Promise<void> {
+  const atMs = klass.ports.clock.nowMs();
+  switch (message.type) {
+    case 'at':
+      await klass.record({ ...message, type: 'moved', learner, atMs });
+      return klass.tell.about(learner);
+    case 'checked':
+      await klass.record({ ...message, learner, atMs });
+      confirmStored(connection, message.id);
+      klass.tell.about(learner);
+      if (message.passed) await klass.cluster.verify(learner, `${message.lesson}#${message.step}`);
+      return;
+    case 'ask':
+      await klass.record({ ...message, type: 'asked', learner, atMs });
+      confirmStored(connection, message.id);
+      return klass.tell.about(learner);
+    case 'unask':
+      await klass.record({ type: 'resolved', learner });
+      return klass.tell.about(learner);
+    case 'vote':
+      return await vote(klass, connection, learner, message);
+    case 'confirm':
+      await klass.record({ ...message, type: 'confirmed', learner });
+      return klass.tell.about(learner);
+    case 'allow':
+      klass.screens.answer(learner, message.consent, message.isAllowed);
+      if (message.consent === 'show') klass.tell.board();
+      return klass.tell.about(learner);
+    case 'screen':
+      if (connection.screenLimit.take()) klass.screens.publish(learner, message);
+      return;
+    case 'look':
+      return klass.screens.look(connection, message.isLooking);
+    case 'leave':
+      // The results of an enrolled learner are the instructor's records.
+      return await (klass.state.learners.get(learner)?.isEnrolled ? remove : dismiss)(
+        klass,
+        learner,
+      );
+    case 'show-me':
+      await klass.record({
+        type: 'helped',
+        learner,
+        place: `${message.lesson}#${message.step}`,
+        atMs,
+      });
+      confirmStored(connection, message.id);
+      return klass.tell.about(learner);
+    case 'sign-out':
+      await klass.record({ type: 'signed-out', learner, tokenHash: hashOf(message.token) });
+      confirmStored(connection, message.id);
+      // Each browser enters again. Only those with another token succeed.
+      unseat(klass, learner, { type: 'admitted' });
+      return klass.tell.about(learner);
+  }
+}
+
+/** Handles a request about the learner's own files, and returns the result. Rejects with RejectedError. */
+export async function learnerRequest(
+  klass: HostedClass,
+  learner: string,
+  request: LearnerRequest,
+): Promise<unknown> {
+  switch (request.type) {
+    case 'save-files':
+      return await saveFiles(klass, learner, request);
+    case 'read-files':
+      klass.files.spend(
+        learner,
+        (klass.state.learners.get(learner)?.saved[request.lesson]?.bytes ?? 0) / 4,
+      );
+      return await readFiles(klass, learner, request.lesson);
+    case 'hand-in':
+      return await submit(klass, learner, request);
+    case 'withdraw':
+      return await klass.inTurn(() => withdraw(klass, learner, request));
+  }
+}
+
+async function vote(
+  klass: HostedClass,
+  connection: Connection,
+  learner: string,
+  { id, poll, choice }: LearnerMessage & { readonly type: 'vote' },
+): Promise<void> {
+  if (klass.state.poll?.isOpen !== true || klass.state.poll.id !== poll) return;
+  await klass.record({ type: 'voted', learner, poll, choice });
+  confirmStored(connection, id);
+  klass.tell.counts();
+}
+
+function confirmStored(connection: Connection, id: string | undefined): void {
+  if (id !== undefined) send(connection, { type: 'stored', id });
+}

@@ -1,0 +1,67 @@
+import type { OwnerMessage } from '../messages/client-messages.ts';
+import { RejectedError } from '../messages/rejected-error.ts';
+import { visibleText } from '../people/display-name.ts';
+import { send } from '../people/members.ts';
+import { moveIn, moveOut } from '../people/moving.ts';
+import { unseat } from '../people/removal.ts';
+import { assign } from '../work/assignments.ts';
+import { restoreBackup } from '../work/backup.ts';
+import { setCluster } from './from-instructor.ts';
+import type { HostedClass } from './hosted-class.ts';
+
+/** Does what the server's owner asks for, and returns the result. Rejects with RejectedError. */
+export async function fromOwner(klass: HostedClass, message: OwnerMessage): Promise<unknown> {
+  const result = await klass.inTurn(() => manage(klass, message));
+  klass.tell.room();
+  return result;
+}
+
+async function manage(klass: HostedClass, message: OwnerMessage): Promise<unknown> {
+  switch (message.type) {
+    case 'add-class':
+      return await klass.ports.host.addClass();
+    case 'name-class': {
+      const title = visibleText(message.title);
+      if (title === '') throw new RejectedError('bad-name');
+      return await klass.record({ type: 'titled', title });
+    }
+    case 'archive':
+      return await archive(klass, message.isArchived);
+    case 'platforms':
+      if (klass.ports.address.room !== 0) throw new RejectedError('invalid');
+      return await klass.record(message);
+    case 'copy-assignment':
+      if (klass.state.assignments.has(message.assignment.id)) throw new RejectedError('conflict');
+      return await assign(klass, message.assignment);
+    case 'restore-backup':
+      return await restoreBackup(klass, message.text);
+    case 'move-out':
+      return await moveOut(klass, message.learner);
+    case 'move-in':
+      return await moveIn(klass, message.text);
+    case 'reset-link':
+      return await resetLink(klass);
+  }
+}
+
+/** Closes the class for its learners, and stops its brokers. Instructors keep the results. */
+async function archive(klass: HostedClass, isArchived: boolean): Promise<void> {
+  await klass.record({ type: 'archived', isArchived });
+  if (!isArchived) return;
+  for (const { id } of klass.state.learners.present) {
+    unseat(klass, id, { type: 'refused', reason: 'archived' });
+    klass.tell.about(id);
+  }
+  await setCluster(klass, false);
+}
+
+async function resetLink(klass: HostedClass): Promise<void> {
+  await klass.record({ type: 'link-reset', epoch: klass.state.linkEpoch + 1 });
+  const { members, screens } = klass;
+  for (const connection of [...members.with('instructor'), ...members.with('observer')]) {
+    for (const learner of screens.closed(connection)) klass.tell.about(learner);
+    members.change(connection);
+    // Each page enters again. Only the owner's succeed.
+    send(connection, { type: 'admitted' });
+  }
+}

@@ -1,0 +1,91 @@
+import { toHex } from '../../base/hex.ts';
+import { blobsOf } from '../people/learners.ts';
+import { Members, serviceRestart } from '../people/members.ts';
+import { PersonalCodes } from '../people/secrets.ts';
+import { classOfCode, newCodeFor, tokenFor } from './class-address.ts';
+import type { ClassEvent } from './class-event.ts';
+import { ClassFiles } from './class-files.ts';
+import { ClassNews } from './class-news.ts';
+import type { ClassParts } from './class-parts.ts';
+import type { ClassOptions, ClassPorts } from './class-ports.ts';
+import { ClassState } from './class-state.ts';
+import { ClassViews } from './class-views.ts';
+import { ClusterControl } from './cluster-control.ts';
+import { Journal } from './journal.ts';
+import { Screens } from './screens.ts';
+
+/** A class: its state, its connections, and the order in which it changes. */
+export class HostedClass implements ClassParts {
+  readonly ports: ClassPorts;
+  readonly state = new ClassState();
+  readonly members = new Members();
+  readonly screens: Screens;
+  readonly options: ClassOptions;
+  readonly codes: PersonalCodes;
+  readonly journal: Journal;
+  readonly cluster: ClusterControl;
+  readonly files: ClassFiles = new ClassFiles(this);
+  readonly views: ClassViews = new ClassViews(this);
+  readonly tell: ClassNews = new ClassNews(this, this.views);
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(ports: ClassPorts, options: ClassOptions) {
+    this.options = options;
+    this.codes = new PersonalCodes(ports.address.room, options.instructorToken);
+    this.ports = ports;
+    this.screens = new Screens(ports.clock, this.members);
+    this.journal = new Journal(ports, this.state);
+    this.cluster = new ClusterControl(this, this.journal, this.tell);
+  }
+
+  /** Reads the event log. Forgets learners who were last active before `oldestMs`. */
+  async open(oldestMs: number): Promise<void> {
+    const { hasLeavers } = await this.journal.replay();
+    const expired = [...this.state.learners.all].filter(({ seenAtMs }) => seenAtMs < oldestMs);
+    for (const { id } of expired) this.state.replay({ type: 'left', learner: id });
+    if (hasLeavers || 0 < expired.length) await this.journal.rewrite();
+    await this.files.dropUnused(expired.flatMap(blobsOf));
+    // The code expires with the last learner.
+    if (0 < expired.length && this.state.learners.size === 0) await this.rotateCode();
+    const { room, initialClassCount } = this.ports.address;
+    const { code } = this.state;
+    if (code === undefined || classOfCode(code, initialClassCount) !== room)
+      await this.rotateCode();
+    // The class does not wait for its brokers.
+    if (this.state.hasCluster) this.cluster.reopen().catch(() => undefined);
+  }
+
+  /** Stores an event, then changes the state. */
+  record(event: ClassEvent): Promise<void> {
+    return this.journal.record(event);
+  }
+
+  /** Runs changes one after another. For a change that first checks the state, such as whether a number is taken. */
+  inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const done = this.#turn.then(change);
+    this.#turn = done.catch(() => undefined);
+    return done;
+  }
+
+  /** Ends the timers and all connections. */
+  close(): void {
+    this.journal.close();
+    this.members.closeAll(serviceRestart, 'the class continues in a moment');
+  }
+
+  async rotateCode(): Promise<void> {
+    const { random, address } = this.ports;
+    await this.record({ type: 'code-changed', code: newCodeFor(random, address) });
+    this.members.tell('observer', { type: 'code', code: this.state.code ?? '' });
+  }
+
+  /** Returns 128 random bits in hex. */
+  newId(): string {
+    return toHex(this.ports.random.bytes(16));
+  }
+
+  /** Returns the secret with which a learner comes back. It leads to this class. */
+  newToken(): string {
+    return tokenFor(this.ports.address.room, this.newId());
+  }
+}

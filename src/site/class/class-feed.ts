@@ -1,0 +1,42 @@
+import type { EntryMessage } from '../../class/messages/client-messages.ts';
+import type { LearnerView, ServerMessage } from '../../class/messages/server-messages.ts';
+import { ClassConnection } from './class-connection.ts';
+import { part } from './page-part.ts';
+import { texts } from './teach/texts.ts';
+
+export interface ClassFeed {
+  readonly connection: ClassConnection;
+  readonly learners: ReadonlyMap<string, LearnerView>;
+}
+
+/** Connects the projector's or the presenter's page. Keeps the learners, shows trouble, and passes other messages on. */
+export function followClass(
+  entry: EntryMessage,
+  onMessage: (message: ServerMessage) => void,
+): ClassFeed {
+  const learners = new Map<string, LearnerView>();
+  const say = (text: string) => {
+    part('status').textContent = text;
+  };
+  const connection = new ClassConnection({
+    entry: () => entry,
+    onLost: (wasOpen) => say(wasOpen ? texts.lost : texts.noClass),
+    onMessage(message) {
+      if (message.type === 'admitted') return connection.enter();
+      if (message.type === 'not-driver') return say(texts.notDriver);
+      if (message.type === 'refused') {
+        connection.close();
+        return say(texts.wrongLink);
+      }
+      if ('learners' in message) {
+        learners.clear();
+        for (const learner of message.learners) learners.set(learner.id, learner);
+        part('room').hidden = false;
+      }
+      if (message.type === 'learner') learners.set(message.learner.id, message.learner);
+      if (message.type === 'left') learners.delete(message.learner);
+      onMessage(message);
+    },
+  });
+  return { connection, learners };
+}

@@ -1,0 +1,42 @@
+import type { Grade } from '../../../class/grades/grade.ts';
+import { deadlinesOf } from '../../../class/grades/grade-words.ts';
+import type { Assignment } from '../../../class/work/work-schemas.ts';
+import { fill } from '../../../ui/translate.ts';
+import type { ClassTexts } from '../../i18n/class-en.ts';
+
+interface Context {
+  readonly texts: ClassTexts;
+  /** The server's time. */
+  readonly nowMs: number;
+  titleOf(stepKey: string): string;
+}
+
+const titlesMax = 5;
+
+export function openStepsOf({ steps }: Assignment, grade: Grade | undefined): readonly string[] {
+  return steps.filter((_, at) => !grade?.sources[at]);
+}
+
+/** Returns the one question that the learner has to confirm before a submission. Empty if nothing speaks against it. */
+export function questionBeforeSubmitting(
+  assignment: Assignment,
+  grade: Grade | undefined,
+  { texts, nowMs, titleOf }: Context,
+): string {
+  const { steps, latePercent: percent } = assignment;
+  const open = openStepsOf(assignment, grade);
+  const { dueAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+  const titles = [...new Set(open.map(titleOf))];
+  const list = titles
+    .slice(0, titlesMax + 1)
+    .map((title, at) => `– ${at < titlesMax ? title : '…'}`);
+  const warnings = [
+    0 < open.length &&
+      [fill(texts.handInOpenSteps, { count: open.length, all: steps.length }), ...list].join('\n'),
+    dueAtMs !== null &&
+      dueAtMs < nowMs &&
+      (percent ? fill(texts.handInPenalty, { percent }) : texts.handInIsLate),
+    grade?.handIn && texts.handInReplaces,
+  ].filter(Boolean);
+  return warnings.length === 0 ? '' : [...warnings, texts.handInAnyway].join('\n\n');
+}

@@ -1,0 +1,102 @@
+import { signal } from '@preact/signals';
+import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
+import type { LearnerView } from '../../../../class/messages/server-messages.ts';
+import type { Assignment, SubmittedFiles } from '../../../../class/work/work-schemas.ts';
+import { fill } from '../../../../ui/translate.ts';
+import { lang } from '../../../i18n/page-language.ts';
+import { download } from '../../../islands/download.ts';
+import type { LessonData } from '../../../lessons/lesson-page.ts';
+import { siteUrl } from '../../../site-url.ts';
+import { safeName, zipEntries } from '../../work/file-names.ts';
+import { teaching, type ViewProps } from '../teaching.ts';
+import { texts } from '../texts.ts';
+
+export interface AssignmentProps extends ViewProps {
+  readonly assignment: Assignment;
+}
+
+/** How far Re-check is. Empty while it does not run. */
+export const recheckNews = signal('');
+
+const fetched = new Map<string, LessonData>();
+
+/** Returns a lesson's start files and checks. Its page has them. */
+export async function fetchLesson(id: string): Promise<LessonData> {
+  const known = fetched.get(id);
+  if (known !== undefined) return known;
+  const html = await (await fetch(siteUrl(`${lang}/${id}/`))).text();
+  const json = new DOMParser()
+    .parseFromString(html, 'text/html')
+    .getElementById('lesson-data')?.textContent;
+  if (!json) throw new Error(fill(texts.noLesson, { id }));
+  const lesson: LessonData = JSON.parse(json);
+  fetched.set(id, lesson);
+  return lesson;
+}
+
+export function fetchSubmission(
+  assignment: Assignment,
+  learner: LearnerView,
+): Promise<SubmittedFiles> {
+  return teaching.ask({ type: 'read-hand-in', learner: learner.id, assignment: assignment.id });
+}
+
+export async function downloadSubmissions(
+  assignment: Assignment,
+  learners: readonly LearnerView[],
+): Promise<string> {
+  const { strToU8, zipSync } = await import('fflate');
+  const submissions = [];
+  for (const learner of learners) {
+    submissions.push({
+      folder: `${learner.number} ${learner.name}`,
+      files: await fetchSubmission(assignment, learner),
+    });
+  }
+  const entries = Object.entries(zipEntries(submissions)).map(([name, text]) => [
+    name,
+    strToU8(text),
+  ]);
+  download(`${safeName(assignment.title)}.zip`, zipSync(Object.fromEntries(entries)));
+  return '';
+}
+
+/** Runs the submissions of these learners, one after another, and stores the results. */
+export async function recheckAll(
+  assignment: Assignment,
+  learners: readonly LearnerView[],
+): Promise<string> {
+  if (recheckNews.value !== '') return recheckNews.value;
+  let count = 0;
+  try {
+    for (const [at, learner] of learners.entries()) {
+      recheckNews.value = fill(texts.rechecking, { at: at + 1, count: learners.length });
+      count += await recheckOne(assignment, learner);
+    }
+  } finally {
+    recheckNews.value = '';
+  }
+  return count === 0 ? texts.nothingToRecheck : '';
+}
+
+/** Returns the number of steps that it has judged. */
+async function recheckOne(assignment: Assignment, learner: LearnerView): Promise<number> {
+  const { handIn, sources = [] } = gradeIn(learner, assignment) ?? {};
+  if (!handIn) return 0;
+  const { recheck } = await import('./recheck.ts');
+  const files = await fetchSubmission(assignment, learner);
+  const assigned = assignment.steps.filter((_, at) => sources[at]);
+  const { results, superseded } = await recheck(
+    { files, assigned, passed: learner.passed },
+    fetchLesson,
+  );
+  await teaching.ask({
+    type: 'recheck',
+    learner: learner.id,
+    assignment: assignment.id,
+    handIn: handIn.id,
+    results,
+    superseded,
+  });
+  return results.length;
+}

@@ -1,0 +1,57 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { listOf } from '../../work/file-list.ts';
+import { withTaken } from '../../work/merge-files.ts';
+import { changeProgress, forgetProgress, readProgress } from '../../work/progress-store.ts';
+import { FileSaver } from './file-saver.ts';
+
+const path = '/home/learner/a.txt';
+
+/** A stand-in for machines with one file. Only `saveNow` persists it. */
+function bootFrom(stored) {
+  const machine = { text: stored.text };
+  return Object.assign(machine, {
+    machines: ['worker1'],
+    restored: {},
+    files: {
+      watch: () => () => {},
+      read: async () => new TextEncoder().encode(machine.text),
+      write: async (_machine, _path, text) => void Object.assign(machine, { text }),
+    },
+    snapshotChanges: async () => ({ worker1: { [path]: { content: machine.text } } }),
+    saveNow: async () => void Object.assign(stored, { text: machine.text }),
+  });
+}
+
+test('a file from another computer survives a page that is left right after it has arrived', async () => {
+  // A confined page holds the progress in memory.
+  const documentElement = { hasAttribute: () => true };
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { documentElement }));
+  const lesson = { id: '1/arrival', contentHash: '' };
+  onTestFinished(() => forgetProgress(lesson.id).finally(vi.unstubAllGlobals));
+  const stored = { text: 'old' };
+  const left = new FileSaver(bootFrom(stored), lesson, 'slot');
+  await left.start();
+  await changeProgress(lesson, (progress) => withTaken(progress, { [`worker1${path}`]: 'new' }, 1));
+  await left.flush();
+  await left.flush();
+
+  const machine = bootFrom(stored);
+  await new FileSaver(machine, lesson, 'slot').start();
+  expect(machine.text).toBe('new');
+  expect(listOf((await readProgress(lesson)).files)).toEqual({ [`worker1${path}`]: 'new' });
+});
+
+test('a file that is not UTF-8 is named as left out, and not stored with damaged text', async () => {
+  const documentElement = { hasAttribute: () => true };
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { documentElement }));
+  const lesson = { id: '1/gbk', contentHash: '' };
+  onTestFinished(() => forgetProgress(lesson.id).finally(vi.unstubAllGlobals));
+  const machine = bootFrom({ text: 'old' });
+  const saver = new FileSaver(machine, lesson, 'slot');
+  await saver.start();
+  machine.text = Uint8Array.of(0xd6, 0xd0, 0xce, 0xc4);
+  machine.files.read = async () => machine.text;
+  await saver.flush();
+  const { files, leftOut } = await readProgress(lesson);
+  expect([listOf(files), leftOut]).toEqual([{}, [`worker1${path}`]]);
+});
