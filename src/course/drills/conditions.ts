@@ -13,7 +13,7 @@ import {
 import { type Audit, audit } from './programs/audit.ts';
 import { parseRecords } from './programs/business-record.ts';
 
-// The checks of every drill. Their findings name texts of `site/drills/drill-texts.ts`.
+// The checks of every drill. Their findings name texts of `site/i18n/en/drill.ts`.
 
 export type DrillLab = Pick<Lab, 'kafkaAt' | 'machine'>;
 

@@ -2,12 +2,12 @@ import { course } from 'virtual:brokerlab/course';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { fill } from '../../ui/translate.ts';
+import { bridgeTexts } from '../i18n/bridge-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { isConfined } from '../playground/confinement.ts';
 import { siteUrl } from '../site-url.ts';
 import type { BridgeLink } from './bridge-link.ts';
-import { bridgeTexts } from './bridge-texts.ts';
 
 const text = textsIn(bridgeTexts, lang);
 const file = 'brokerlab-bridge.mjs';

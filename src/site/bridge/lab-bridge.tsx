@@ -1,13 +1,13 @@
 // Loads when the learner opens the bridge's dialog, or when a lab starts in a paired tab.
 import { render, type VNode } from 'preact';
 import { showModal } from '../frame/modal.tsx';
+import { bridgeTexts } from '../i18n/bridge-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { panelElement } from '../lab/lab-panel.ts';
 import type { RunningLab } from '../lab/running-lab.ts';
 import { BridgeDialog } from './bridge-dialog.tsx';
 import { BridgeLink } from './bridge-link.ts';
-import { bridgeTexts } from './bridge-texts.ts';
 import './bridge.css';
 
 const text = textsIn(bridgeTexts, lang);

@@ -3,8 +3,8 @@ import type { Finding } from '../../course/model/check.ts';
 import type { Step } from '../../course/model/lesson.ts';
 import { fill } from '../../ui/translate.ts';
 import { readPairing } from '../bridge/stored-pairing.ts';
-import type { LessonTexts } from '../i18n/lesson-en.ts';
-import type { StepTexts } from '../i18n/step-texts.ts';
+import type { LessonTexts } from '../i18n/en/lesson.ts';
+import type { StepTexts } from '../i18n/en/step.ts';
 import { InlineCode } from './inline-code.tsx';
 import type { StepState } from './step-state.ts';
 

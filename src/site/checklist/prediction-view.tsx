@@ -4,7 +4,7 @@ import {
   type Prediction,
   type PredictionState,
 } from '../../course/model/prediction.ts';
-import type { LessonTexts } from '../i18n/lesson-en.ts';
+import type { LessonTexts } from '../i18n/en/lesson.ts';
 import { InlineCode } from './inline-code.tsx';
 
 interface PredictionProps {

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { progressIn } from '../../class/core/class-progress.ts';
 import { type ClassLesson, withCurrentSteps } from '../../class/grades/current-steps.ts';
 import type { LearnerView } from '../../class/messages/server-messages.ts';
-import type { TeachTexts } from '../i18n/teach-en.ts';
+import type { TeachTexts } from '../i18n/en/teach.ts';
 
 interface ClassTableProps {
   readonly lesson: ClassLesson;

@@ -1,5 +1,5 @@
 import type { RefusalReason } from '../../class/messages/server-messages.ts';
-import type { ClassTexts } from '../i18n/class-en.ts';
+import type { ClassTexts } from '../i18n/en/class.ts';
 
 const textOf: Readonly<Record<RefusalReason, keyof ClassTexts>> = {
   'wrong-code': 'wrongCode',

@@ -1,8 +1,8 @@
 import { seedMax } from '../../course/drills/seed.ts';
 import { fill } from '../../ui/translate.ts';
 import { InlineCode } from '../checklist/inline-code.tsx';
+import type { DrillTexts } from '../i18n/drill-texts.ts';
 import { Command } from './command-view.tsx';
-import type { DrillTexts } from './drill-texts.ts';
 import { valuesOf } from './drill-values.ts';
 import { LagChart } from './lag-chart.tsx';
 import { checklistOf } from './on-call-checklist.ts';

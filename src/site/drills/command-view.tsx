@@ -1,7 +1,7 @@
 import { appMachine } from '../../course/drills/places.ts';
 import { fill } from '../../ui/translate.ts';
+import type { DrillTexts } from '../i18n/drill-texts.ts';
 import { labWanted } from '../islands/page-signals.ts';
-import type { DrillTexts } from './drill-texts.ts';
 
 /** A command with a button that runs it on the machine `app`. */
 export function Command({

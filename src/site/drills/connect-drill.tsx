@@ -3,6 +3,7 @@ import { appMachine } from '../../course/drills/places.ts';
 import { faultIds } from '../../course/drills/seed.ts';
 import { fill } from '../../ui/translate.ts';
 import { textsIn } from '../i18n/course-texts.ts';
+import { drillTexts } from '../i18n/drill-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { stepChecked } from '../islands/page-signals.ts';
 import { readFlag, storeFlag } from '../lab/stored-flag.ts';
@@ -11,7 +12,6 @@ import { storageName } from '../site-url.ts';
 import { Brief } from './brief-view.tsx';
 import { lessonIdOf } from './drill-lesson.ts';
 import { addSolved, randomSeed, readSolved, storeNextSeed } from './drill-progress.ts';
-import { drillTexts } from './drill-texts.ts';
 import { countTime } from './time-spent.ts';
 import { visit } from './visit.ts';
 

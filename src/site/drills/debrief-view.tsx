@@ -3,11 +3,11 @@ import type { FaultId } from '../../course/drills/seed.ts';
 import { fill } from '../../ui/translate.ts';
 import { InlineCode } from '../checklist/inline-code.tsx';
 import { textsIn } from '../i18n/course-texts.ts';
+import { debriefTexts } from '../i18n/debrief-texts.ts';
+import type { DrillTexts } from '../i18n/drill-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { Command } from './command-view.tsx';
-import { debriefTexts } from './debrief-texts.ts';
 import { randomSeed } from './drill-progress.ts';
-import type { DrillTexts } from './drill-texts.ts';
 import { valuesOf } from './drill-values.ts';
 
 const debriefs = textsIn(debriefTexts, lang);

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { drillOf } from '../../course/drills/drill.ts';
 import { faultIds, findSeed } from '../../course/drills/seed.ts';
 import { fill, textsIn } from '../../ui/translate.ts';
-import { debriefsEn } from './debrief-en.ts';
-import { debriefsZh } from './debrief-zh.ts';
-import { drillTexts } from './drill-texts.ts';
+import { drillTexts } from '../i18n/drill-texts.ts';
+import { debriefsEn } from '../i18n/en/debrief.ts';
+import { debriefsZh } from '../i18n/zh/debrief.ts';
 import { valuesOf } from './drill-values.ts';
 import { checklistOf } from './on-call-checklist.ts';
 

@@ -8,8 +8,8 @@ import { appMachine, internalServers, machines } from '../../course/drills/place
 import { startCommands } from '../../course/drills/system.ts';
 import type { Check, Step } from '../../course/model/lesson.ts';
 import { programFile } from '../../lab/runtime/kernel/executable.ts';
+import type { DrillTexts } from '../i18n/drill-texts.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
-import type { DrillTexts } from './drill-texts.ts';
 
 export const stepId = 'repair';
 

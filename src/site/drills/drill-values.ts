@@ -1,6 +1,6 @@
 import type { Drill } from '../../course/drills/drill.ts';
 import { journalPath, machineOf } from '../../course/drills/places.ts';
-import type { DrillTexts } from './drill-texts.ts';
+import type { DrillTexts } from '../i18n/drill-texts.ts';
 
 /** Returns the values for the places in a drill's texts. */
 export function valuesOf(

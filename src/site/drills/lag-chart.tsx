@@ -4,8 +4,8 @@ import { appMachine, journalPath, ledgerPath } from '../../course/drills/places.
 import { parseRecords } from '../../course/drills/programs/business-record.ts';
 import type { Scene } from '../../course/drills/scene.ts';
 import { fill } from '../../ui/translate.ts';
+import type { DrillTexts } from '../i18n/drill-texts.ts';
 import { pageLab } from '../playground/page-lab.ts';
-import type { DrillTexts } from './drill-texts.ts';
 import { lagAt } from './lag.ts';
 
 const sampleEveryMs = 2000;

@@ -7,7 +7,7 @@ import {
 } from '../../course/drills/faults/fault.ts';
 import { configPath } from '../../course/drills/places.ts';
 import type { Scene } from '../../course/drills/scene.ts';
-import type { DrillTexts } from './drill-texts.ts';
+import type { DrillTexts } from '../i18n/drill-texts.ts';
 
 export interface ChecklistItem {
   readonly says: keyof DrillTexts;

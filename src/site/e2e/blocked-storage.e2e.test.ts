@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
-import { en } from '../i18n/lesson-en.ts';
+import { en } from '../i18n/en/lesson.ts';
 
 /**
  * Behaves like Firefox when it blocks all cookies: some storage APIs throw, others never respond.

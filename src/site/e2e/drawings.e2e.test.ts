@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { fill } from '../../ui/translate.ts';
-import { en } from '../i18n/lesson-en.ts';
+import { en } from '../i18n/en/lesson.ts';
 
 const lesson = '/zh/04-streams/05-windows/';
 const server = '--bootstrap-server worker1:9092';

@@ -1,4 +1,4 @@
-import type { SiteTexts } from '../i18n/site-texts.ts';
+import type { SiteTexts } from '../i18n/en/site.ts';
 
 /** The site's sections: the path below `/<lang>/`, and the name of its text. */
 export const siteSections = [

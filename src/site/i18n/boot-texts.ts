@@ -1,20 +1,6 @@
 import { named } from '../../ui/translate.ts';
-
-const en = {
-  kernel: 'Starting the kernel',
-  connect: 'Looking for stackblitz.com',
-  container: 'Starting a WebContainer',
-  files: 'Copying files',
-  ready: 'Ready',
-};
-
-const zh: typeof en = {
-  kernel: '启动内核',
-  connect: '连接 stackblitz.com',
-  container: '启动 WebContainer',
-  files: '复制文件',
-  ready: '就绪',
-};
+import { en } from './en/boot.ts';
+import { zh } from './zh/boot.ts';
 
 export const bootTexts = named('boot', { en, zh });
 

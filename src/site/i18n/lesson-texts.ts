@@ -1,5 +1,5 @@
 import { type Catalogue, named } from '../../ui/translate.ts';
-import { en, type LessonTexts } from './lesson-en.ts';
-import { zh } from './lesson-zh.ts';
+import { en, type LessonTexts } from './en/lesson.ts';
+import { zh } from './zh/lesson.ts';
 
 export const lessonTexts: Catalogue<LessonTexts> = named('', { zh, en });

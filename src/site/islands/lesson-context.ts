@@ -1,5 +1,5 @@
 import { textsIn } from '../i18n/course-texts.ts';
-import type { LessonTexts } from '../i18n/lesson-en.ts';
+import type { LessonTexts } from '../i18n/en/lesson.ts';
 import { lessonTexts } from '../i18n/lesson-texts.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { runsToCsv } from '../../course/model/perf/runs-csv.ts';
 import { parsePerfOutput } from '../../course/model/perf-run.ts';
-import { en } from '../i18n/lesson-en.ts';
-import { zh } from '../i18n/lesson-zh.ts';
+import { en } from '../i18n/en/lesson.ts';
+import { zh } from '../i18n/zh/lesson.ts';
 import { runTableHtml } from './run-chart-html.ts';
 
 const line = (megabytes: number, p999: number) =>

@@ -1,6 +1,6 @@
 import type { PerfRun, ProducerRun } from '../../course/model/perf-run.ts';
 import { runLabels } from '../../course/model/perf-settings.ts';
-import type { LessonTexts } from '../i18n/lesson-en.ts';
+import type { LessonTexts } from '../i18n/en/lesson.ts';
 import { escapeHtml } from '../lessons/inline-code.ts';
 
 const percentiles = ['p50', 'p99', 'p999'] as const;

@@ -1,6 +1,6 @@
 // What the lab's panel shows around its panes: the status, the notes, the disk's use and the keys of a phone.
 import type { Sandbox } from '../../lab/runtime/provider.ts';
-import type { LessonTexts } from '../i18n/lesson-en.ts';
+import type { LessonTexts } from '../i18n/en/lesson.ts';
 import type { Terminals } from './terminal/terminals.ts';
 
 export function panelElement(selector: string): HTMLElement {

@@ -3,8 +3,8 @@ import { useEffect, useState } from 'preact/hooks';
 import { fill } from '../../ui/translate.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { playgroundTexts } from '../i18n/playground-texts.ts';
 import { pageLab, runShown } from './page-lab.ts';
-import { playgroundTexts } from './playground-texts.ts';
 import { efakScript, efakUrl } from './setups.ts';
 import { LinkError, linkLimits, type SharedLab } from './share-link.ts';
 

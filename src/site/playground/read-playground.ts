@@ -3,10 +3,10 @@ import type { Language } from '../../course/model/course-config.ts';
 import { joinLab, labFileSchema, lessonWordsSchema } from '../../course/model/lesson.ts';
 import { efakArchive } from '../../lab/runtime/archives.ts';
 import { textsIn } from '../i18n/course-texts.ts';
+import { playgroundTexts } from '../i18n/playground-texts.ts';
 import { readFiles } from '../lessons/read-files.ts';
 import type { LessonWithData } from '../lessons/read-lessons.ts';
 import { siteUrl } from '../site-url.ts';
-import { playgroundTexts } from './playground-texts.ts';
 import { planOf } from './setup-files.ts';
 import { efakUrl, machinesOf, type SetupName, savedAs } from './setups.ts';
 

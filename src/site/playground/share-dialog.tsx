@@ -4,9 +4,9 @@ import { fill } from '../../ui/translate.ts';
 import { showModal } from '../frame/modal.tsx';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { playgroundTexts } from '../i18n/playground-texts.ts';
 import { collectWork, type Work } from './collect-work.ts';
 import { drawnTopics, pageLab, pageSandbox } from './page-lab.ts';
-import { playgroundTexts } from './playground-texts.ts';
 import {
   LinkError,
   linkLimits,

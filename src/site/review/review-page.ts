@@ -2,9 +2,9 @@ import { fill } from '../../ui/translate.ts';
 import { readStandings } from '../frame/outline.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { reviewTexts } from '../i18n/review-texts.ts';
 import { isMissed, readSchedule } from './answers.ts';
 import { connectQuestions } from './questions.ts';
-import { reviewTexts } from './review-texts.ts';
 import { daysUntil } from './schedule.ts';
 
 const text = textsIn(reviewTexts, lang);

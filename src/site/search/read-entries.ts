@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import { settings, tools } from 'virtual:brokerlab/reference';
 import type { Language } from '../../course/model/course-config.ts';
-import { drillTexts } from '../drills/drill-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
+import { drillTexts } from '../i18n/drill-texts.ts';
 import { siteTextsIn } from '../i18n/page-texts.ts';
+import { toolPurposes } from '../i18n/tool-texts.ts';
 import type { LessonPage } from '../lessons/lesson-page.ts';
 import { readLessons } from '../lessons/read-lessons.ts';
 import { glossaryIn } from '../reference/glossary.ts';
 import { optionAnchor, settingOwners } from '../reference/reference.ts';
 import { settingPurposes } from '../reference/setting-texts.ts';
-import { toolPurposes } from '../reference/tool-texts.ts';
 import { siteUrl } from '../site-url.ts';
 import { type LessonSection, sectionsOf } from './lesson-sections.ts';
 import type { SearchEntry } from './search.ts';

@@ -4,9 +4,9 @@ import { fill } from '../../ui/translate.ts';
 import { showModal } from '../frame/modal.tsx';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { searchTexts } from '../i18n/search-texts.ts';
 import { siteUrl } from '../site-url.ts';
 import { queryCharactersMax, type SearchHit, SearchIndex, splitAtWords } from './search.ts';
-import { searchTexts } from './search-texts.ts';
 
 const text = textsIn(searchTexts, lang);
 const moves: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };

@@ -5,14 +5,14 @@ import type { Sandbox } from '../../lab/runtime/provider.ts';
 import { fill } from '../../ui/translate.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { projectReadme } from '../i18n/project-readme-texts.ts';
+import { transferTexts } from '../i18n/transfer-texts.ts';
 import { download } from '../islands/download.ts';
 import { ownServers } from '../lab/own-servers.ts';
 import type { LessonData } from '../lessons/lesson-page.ts';
 import { pathsBelow } from './folder-paths.ts';
 import { completeProject, type ProjectFiles, programOf } from './project-files.ts';
-import { projectReadme } from './project-readme-texts.ts';
 import { readTopics } from './read-topics.ts';
-import { transferTexts } from './transfer-texts.ts';
 
 const text = textsIn(transferTexts, lang);
 const limits = { files: 500, size: 32 } as const;

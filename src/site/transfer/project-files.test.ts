@@ -1,8 +1,8 @@
 import { strFromU8, strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
 import { textsIn } from '../../ui/translate.ts';
+import { projectReadme } from '../i18n/project-readme-texts.ts';
 import { completeProject } from './project-files.ts';
-import { projectReadme } from './project-readme-texts.ts';
 
 test.each([
   ['zh', '然后运行 `Shop.ts`'],

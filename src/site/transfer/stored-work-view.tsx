@@ -4,11 +4,11 @@ import { fill } from '../../ui/translate.ts';
 import { readOutline } from '../frame/outline.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { transferTexts } from '../i18n/transfer-texts.ts';
 import { download } from '../islands/download.ts';
 import { forgetSlot } from '../work/lab-slot.ts';
 import { isOpenElsewhere } from '../work/open-slots.ts';
 import { deleteLesson, readStoredWork, type StoredLesson, zipOf } from '../work/stored-work.ts';
-import { transferTexts } from './transfer-texts.ts';
 
 const text = textsIn(transferTexts, lang);
 

@@ -3,11 +3,11 @@ import { useEffect, useState } from 'preact/hooks';
 import { fill } from '../../ui/translate.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { transferTexts } from '../i18n/transfer-texts.ts';
 import { download } from '../islands/download.ts';
 import { flush } from '../work/flush.ts';
 import { countWork, importWork, readBrowserWork } from './browser-work.ts';
 import { StoredWork } from './stored-work-view.tsx';
-import { transferTexts } from './transfer-texts.ts';
 
 interface Outcome {
   readonly isRefused: boolean;

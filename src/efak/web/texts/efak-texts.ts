@@ -1,12 +1,18 @@
 import { type Catalogue, named } from '../../../ui/translate.ts';
-import { alertsEn, alertsZh } from './alert-texts.ts';
-import { auditEn, auditZh } from './audit-texts.ts';
-import { formsEn, formsZh } from './form-texts.ts';
-import { generalEn } from './general-en.ts';
-import { generalZh } from './general-zh.ts';
-import { operationsEn, operationsZh } from './operation-texts.ts';
-import { recordsEn, recordsZh } from './record-texts.ts';
-import { troubleEn, troubleZh } from './trouble-texts.ts';
+import { alertsEn } from './en/alert.ts';
+import { auditEn } from './en/audit.ts';
+import { formsEn } from './en/form.ts';
+import { generalEn } from './en/general.ts';
+import { operationsEn } from './en/operation.ts';
+import { recordsEn } from './en/record.ts';
+import { troubleEn } from './en/trouble.ts';
+import { alertsZh } from './zh/alert.ts';
+import { auditZh } from './zh/audit.ts';
+import { formsZh } from './zh/form.ts';
+import { generalZh } from './zh/general.ts';
+import { operationsZh } from './zh/operation.ts';
+import { recordsZh } from './zh/record.ts';
+import { troubleZh } from './zh/trouble.ts';
 
 const en = {
   ...generalEn,

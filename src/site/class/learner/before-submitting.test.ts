@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Grade } from '../../../class/grades/grade.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
-import { classEn as texts } from '../../i18n/class-en.ts';
+import { classEn as texts } from '../../i18n/en/class.ts';
 import { questionBeforeSubmitting } from './before-submitting.ts';
 
 const steps = ['one', 'two', 'six'];

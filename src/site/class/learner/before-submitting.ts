@@ -2,7 +2,7 @@ import type { Grade } from '../../../class/grades/grade.ts';
 import { deadlinesOf } from '../../../class/grades/grade-words.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
-import type { ClassTexts } from '../../i18n/class-en.ts';
+import type { ClassTexts } from '../../i18n/en/class.ts';
 
 interface Context {
   readonly texts: ClassTexts;

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { DiskUsage, SpaceUser } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 
 interface MeterProps {
   readonly usage: DiskUsage;

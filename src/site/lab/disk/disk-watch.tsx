@@ -1,6 +1,6 @@
 import { render } from 'preact';
 import type { DiskUsage, Sandbox, SpaceUser } from '../../../lab/runtime/provider.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import { execIn } from '../exec.ts';
 import { DiskMeter, DiskNotice } from './disk-views.tsx';
 

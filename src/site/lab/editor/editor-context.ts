@@ -1,6 +1,6 @@
 import type { Signal } from '@preact/signals';
 import type { Sandbox } from '../../../lab/runtime/provider.ts';
-import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import type { Drafts } from '../../work/drafts.ts';
 import type { ProgramRunner } from './program-runner.ts';

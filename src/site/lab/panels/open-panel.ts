@@ -1,5 +1,5 @@
 import { drawingOfPane, panels, topicOfPane } from '../../../course/model/panes.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import type { Pane } from '../panes/pane.ts';
 import type { PanelContext } from './panel-context.ts';
 

@@ -1,7 +1,7 @@
 import type { TimelineSubject } from '../../../course/model/panes.ts';
 import type { Sandbox } from '../../../lab/runtime/provider.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
-import type { PanelTexts } from '../../i18n/panel-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
+import type { PanelTexts } from '../../i18n/en/panel.ts';
 
 /** What a panel gets from the lab. */
 export interface PanelContext {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { panelEn } from '../../i18n/panel-en.ts';
+import { panelEn } from '../../i18n/en/panel.ts';
 import { panelTexts } from '../../i18n/panel-texts.ts';
 import { eventText } from './cluster/event-text.ts';
 import { durationText } from './duration.ts';

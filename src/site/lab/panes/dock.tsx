@@ -10,7 +10,7 @@ import {
 } from 'dockview';
 import 'dockview/dist/styles/dockview.css';
 import { render, type VNode } from 'preact';
-import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { fromGrid, toGrid } from './dock-grid.ts';
 import { type Layout, stacksOf } from './layout.ts';
 import { labelOf, type Pane } from './pane.ts';

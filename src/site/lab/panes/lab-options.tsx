@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import { Button, Select } from '../controls.tsx';
 import type { RunningLab } from '../running-lab.ts';
 import { chooseRuntime, hasRuntimeChoice, type Runtime } from '../runtime-choice.ts';

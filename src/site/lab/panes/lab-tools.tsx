@@ -2,7 +2,7 @@ import { render, type VNode } from 'preact';
 import { drawingKinds, drawingOfPane, panels, topicOfPane } from '../../../course/model/panes.ts';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
-import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
 import { Button, Field } from '../controls.tsx';

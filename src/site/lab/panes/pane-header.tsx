@@ -1,7 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { fill } from '../../../ui/translate.ts';
-import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { Icon, IconButton, MachineName } from '../controls.tsx';
 import type { Pane } from './pane.ts';
 

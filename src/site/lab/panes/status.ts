@@ -1,5 +1,5 @@
 import type { Sandbox } from '../../../lab/runtime/provider.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import { isConfined } from '../../playground/confinement.ts';
 
 /** Says where the lab runs and whether the learner's work is stored. */

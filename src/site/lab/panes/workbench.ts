@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { rowHeight } from '../terminal/terminal-font.ts';
 import { Dock } from './dock.tsx';
 import { isTerminal, kindOf, type Layout } from './layout.ts';

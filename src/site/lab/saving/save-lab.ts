@@ -2,8 +2,9 @@ import { scratchPrefix } from '../../../course/model/perf/charted-run.ts';
 import type { Sandbox, SavingState } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import { lang } from '../../i18n/page-language.ts';
+import { savingTexts } from '../../i18n/saving-texts.ts';
 import { draftLost } from '../../islands/page-signals.ts';
 import { siteUrl } from '../../site-url.ts';
 import { clearSaves, readSaves } from '../../work/drafts.ts';
@@ -15,7 +16,6 @@ import { statusText } from '../panes/status.ts';
 import { endWithPage } from './end-with-page.ts';
 import type { FileSaver } from './file-saver.ts';
 import { type SavedScreens, saveScreens } from './saved-screens.ts';
-import { savingTexts } from './saving-texts.ts';
 
 interface SavingLab {
   readonly lesson: LessonVersion;

@@ -1,6 +1,6 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import { Button } from '../controls.tsx';
 
 /** The terminal in front, as far as the row of keys needs it. */

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
-import type { WorkbenchTexts } from '../../i18n/workbench-en.ts';
+import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { Button, IconButton } from '../controls.tsx';
 import type { TerminalView } from './terminal-view.ts';
 

@@ -3,7 +3,7 @@ import { type IMarker, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { Sandbox, SandboxProcess } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
-import type { LessonTexts } from '../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import type { EditHow, OutputMark } from '../running-lab.ts';
 import type { SavedScreen } from '../saving/saved-screens.ts';
 import { OutputMarks } from './output-marks.ts';

@@ -2,7 +2,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PartitionView } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import '../../../styles/panels.css';
 import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';

@@ -6,7 +6,7 @@ import {
   type WritesReport,
 } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import type { Measured } from '../../../islands/page-signals.ts';
 import { clockText, durationText } from '../duration.ts';
 import { type ClusterState, isAnswered } from './cluster-state.ts';

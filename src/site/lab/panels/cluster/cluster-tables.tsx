@@ -5,7 +5,7 @@ import type {
   ReplicaReport,
 } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { MachineName } from '../../controls.tsx';
 import { alertCell, DataTable, type Row } from '../data-table.tsx';
 import { durationText } from '../duration.ts';

@@ -1,6 +1,6 @@
 import type { ClusterEvent, PartitionChange } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { durationText } from '../duration.ts';
 
 /** Describes an event in a sentence. */

@@ -1,7 +1,7 @@
 import type { SandboxControl } from '../../../../lab/runtime/control/sandbox-control.ts';
 import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 
 /** An action that the learner has triggered, with the commands that do the same. */
 export interface DoneAction {

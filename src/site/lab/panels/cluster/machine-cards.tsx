@@ -3,7 +3,7 @@ import type { ClusterReport } from '../../../../efak/cluster/cluster-report.ts';
 import type { MachineState } from '../../../../lab/runtime/control/sandbox-control.ts';
 import type { NetworkFault } from '../../../../lab/runtime/provider.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { Button, MachineName } from '../../controls.tsx';
 import { MoreMenu } from '../../more-menu.tsx';
 import type { ClusterState } from './cluster-state.ts';

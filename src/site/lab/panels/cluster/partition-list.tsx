@@ -7,7 +7,7 @@ import {
   partitionRowsMax,
 } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { Button, SearchField } from '../../controls.tsx';
 import { alertCell, DataTable, longNameCell, type Row } from '../data-table.tsx';
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { ClusterEvent } from '../../../../efak/cluster/cluster-report.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { clockText, durationText } from '../duration.ts';
 import type { TimelineEntry } from './cluster-state.ts';
 import { eventText } from './event-text.ts';

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { ZooKeeperReport } from '../../../../efak/cluster/zookeeper-report.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { alertCell, DataTable, longNameCell } from '../data-table.tsx';
 import { durationText } from '../duration.ts';
 

@@ -8,7 +8,7 @@ import type {
 } from '../../../../lab/watchers/reports.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Box, Cell, Drawing, Look, Row } from '../../../drawings/drawing.ts';
-import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';
+import type { DrawingTexts } from '../../../i18n/en/drawing.ts';
 
 const more: Cell = { look: 'words', text: '…' };
 

@@ -8,7 +8,7 @@ import type {
 } from '../../../../lab/watchers/reports.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Box, Cell, Drawing, Look } from '../../../drawings/drawing.ts';
-import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';
+import type { DrawingTexts } from '../../../i18n/en/drawing.ts';
 
 /** Draws each segment as a row. A compacted topic also shows which records the cleaner may remove. */
 export function drawSegments({ partitions, policy }: SegmentsReport, text: DrawingTexts): Drawing {

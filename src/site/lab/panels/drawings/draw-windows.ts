@@ -2,7 +2,7 @@ import { groupedBy } from '../../../../efak/cluster/offset-questions.ts';
 import type { ObservedWindows } from '../../../../streams/observer/observation.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Cell, Drawing, Row } from '../../../drawings/drawing.ts';
-import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';
+import type { DrawingTexts } from '../../../i18n/en/drawing.ts';
 
 /** Draws each window as a row, with its records in the order of their arrival. */
 export function drawWindows(all: readonly ObservedWindows[], text: DrawingTexts): Drawing {

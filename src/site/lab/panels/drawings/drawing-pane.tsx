@@ -8,7 +8,8 @@ import type { Reading, ReportKind, Reports } from '../../../../lab/watchers/repo
 import { fill } from '../../../../ui/translate.ts';
 import type { Drawing } from '../../../drawings/drawing.ts';
 import { textsIn } from '../../../i18n/course-texts.ts';
-import { type DrawingTexts, drawingTexts } from '../../../i18n/drawing-texts.ts';
+import { drawingTexts } from '../../../i18n/drawing-texts.ts';
+import type { DrawingTexts } from '../../../i18n/en/drawing.ts';
 import { useRepeat } from '../../controls.tsx';
 import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { FieldRow, FrameDetail } from '../../../../lab/runtime/inspector/inspector-calls.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { itemForKey } from '../../list-keys.ts';
 import { type ByteRange, useKeptInView } from './byte-grid.tsx';
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { EndName } from '../../../../lab/runtime/inspector/exchange-matcher.ts';
 import type { ExchangeRow } from '../../../../lab/runtime/inspector/inspector-calls.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { MachineName } from '../../controls.tsx';
 import { itemForKey } from '../../list-keys.ts';
 import { Head } from '../data-table.tsx';

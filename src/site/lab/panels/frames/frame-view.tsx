@@ -6,7 +6,7 @@ import type {
   FrameDetail,
 } from '../../../../lab/runtime/inspector/inspector-calls.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { copyText } from '../../../islands/copy-text.ts';
 import { Button } from '../../controls.tsx';
 import { ByteGrid } from './byte-grid.tsx';

@@ -8,7 +8,7 @@ import type {
   FrameList,
 } from '../../../../lab/runtime/inspector/inspector-calls.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import '../../../styles/panels.css';
 import { Button, SearchField, Select } from '../../controls.tsx';
 import type { Pane } from '../../panes/pane.ts';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { fill } from '../../../../ui/translate.ts';
-import type { LessonTexts } from '../../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../../i18n/en/lesson.ts';
 import { escapeHtml } from '../../../lessons/inline-code.ts';
 import { AddressError, type MachineBrowser, type PageRequest } from './machine-browser.ts';
 import { PreviewFrame } from './preview-frame.ts';

@@ -1,5 +1,5 @@
 import { render } from 'preact';
-import type { LessonTexts } from '../../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../../i18n/en/lesson.ts';
 import '../../../styles/panels.css';
 import { Button } from '../../controls.tsx';
 import type { Pane } from '../../panes/pane.ts';

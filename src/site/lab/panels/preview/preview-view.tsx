@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { LessonTexts } from '../../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../../i18n/en/lesson.ts';
 import { Embedded } from '../../../islands/embedded.tsx';
 import type { PreviewPage } from './preview-page.ts';
 

@@ -4,7 +4,7 @@ import type { QuorumState } from '../../../../lab/runtime/timeline/past-quorum.t
 import type { PastState } from '../../../../lab/runtime/timeline/past-state.ts';
 import { fill } from '../../../../ui/translate.ts';
 import type { Cell, Drawing, Look, Row } from '../../../drawings/drawing.ts';
-import type { DrawingTexts } from '../../../i18n/drawing-texts.ts';
+import type { DrawingTexts } from '../../../i18n/en/drawing.ts';
 import { drawGroup, drawReplicas } from '../drawings/draw-offsets.ts';
 
 const roles = {

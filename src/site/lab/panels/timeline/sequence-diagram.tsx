@@ -2,7 +2,7 @@ import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Arrow, Lane } from '../../../../lab/runtime/timeline/arrow.ts';
 import type { Step } from '../../../../lab/runtime/timeline/steps.ts';
-import type { TimelineTexts } from '../../../i18n/timeline-texts.ts';
+import type { TimelineTexts } from '../../../i18n/en/timeline.ts';
 import { MachineName } from '../../controls.tsx';
 import { lanesOf, stepsAround } from './shown-steps.ts';
 import { sentenceOf } from './step-text.ts';

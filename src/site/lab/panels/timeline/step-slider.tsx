@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { TimelineTexts } from '../../../i18n/timeline-texts.ts';
+import type { TimelineTexts } from '../../../i18n/en/timeline.ts';
 import { IconButton } from '../../controls.tsx';
 
 interface Props {

@@ -1,6 +1,6 @@
 import type { Step } from '../../../../lab/runtime/timeline/steps.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { TimelineTexts } from '../../../i18n/timeline-texts.ts';
+import type { TimelineTexts } from '../../../i18n/en/timeline.ts';
 import { durationText } from '../duration.ts';
 
 /** Explains a step in one sentence. */

@@ -5,7 +5,7 @@ import type {
   TopicReport,
 } from '../../../../lab/watchers/topic-watcher.ts';
 import { fill } from '../../../../ui/translate.ts';
-import type { LessonTexts } from '../../../i18n/lesson-en.ts';
+import type { LessonTexts } from '../../../i18n/en/lesson.ts';
 import '../../../styles/topic.css';
 
 interface TopicProps {

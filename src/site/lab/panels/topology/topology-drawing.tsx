@@ -1,7 +1,7 @@
 import { Fragment, type VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { Button, Icon } from '../../controls.tsx';
 import type { PanelContext } from '../panel-context.ts';
 import { type Flow, flowOf } from './node-flow.ts';

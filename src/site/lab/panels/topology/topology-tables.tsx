@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { fill } from '../../../../ui/translate.ts';
-import type { PanelTexts } from '../../../i18n/panel-en.ts';
+import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { DataTable } from '../data-table.tsx';
 import type { Instance } from './streams-instances.ts';
 

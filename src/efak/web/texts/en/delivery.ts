@@ -1,0 +1,20 @@
+/** The statuses of an alert's delivery, as the server stores them. `server-words.ts` recognises them by these texts. */
+export const en = {
+  waiting: 'waiting',
+  silent: 'silent',
+  delivered: 'HTTP {status}',
+  sent: 'sent',
+  partlySent: 'sent, but not to {addresses}',
+  willRetry: 'will retry: {cause}',
+  expired: 'not sent in 24 hours: {cause}',
+  notSent: 'not sent: {cause}',
+  ruleDeleted: 'the rule was deleted',
+  noAddress: 'the rule has no valid address',
+  queueFull: '{count} newer alerts wait for this address',
+  hostNotAllowed: 'add {host} to efak.alert.hosts',
+  noMailServer: 'set efak.mail.server.host',
+  noMailInTab: 'EFAK in a browser tab cannot send mail; use a webhook',
+  botRefused: 'the chat bot refused it: {reason}',
+  webPage: 'HTTP {status} with a web page, probably from a proxy',
+  timedOut: 'no response in {seconds} s',
+};

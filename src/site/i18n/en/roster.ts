@@ -1,0 +1,31 @@
+import { rosterProblems } from '../../../class/roster/roster-error.ts';
+
+/** Texts for importing a roster or submission files. They are a part of the instructor's catalogue. */
+export const rosterEn = {
+  importRoster: 'Import a roster',
+  rosterFile: 'Excel or CSV file, up to 2 MB',
+  rosterPaste: 'Or paste the list',
+  sheet: 'Sheet',
+  chooseColumns: 'Choose the columns',
+  firstRow: 'First person',
+  skipped: 'Skipped rows: {rows}',
+  known: 'In the class',
+  knownAs: 'Stays {name}',
+  addPeople: 'Import ({count})',
+  importLocks: 'Each person gets a personal code. The class is then locked for everybody else.',
+  nameColumn: 'Name, or given name',
+  familyColumn: 'Family name, if it has its own column',
+  rosterStatus: 'Status in the roster',
+  inThisClass: 'This class',
+  newPerson: 'New',
+  leftOut: 'Left out',
+  absentPeople: 'Left out because of their status, unless you select them: {names}',
+  duplicates: 'Duplicates, imported only once: {rows}',
+  duplicateRow: '{name} (row {row})',
+  rosterImported:
+    'The roster is imported (people: {count}). Hand out the personal codes with Print codes or Codes as xlsx.',
+  takeRow: 'Import this row',
+  missingFromRoster: 'In the class, but not on this roster: {count}. They stay.',
+  allFilesImported: 'All files are imported.',
+  ...rosterProblems,
+} as const;

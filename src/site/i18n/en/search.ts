@@ -1,0 +1,16 @@
+export const en = {
+  title: 'Search',
+  placeholder: 'Lessons, terms, commands, settings',
+  close: 'Close',
+  results: 'Results',
+  loading: 'Loading the index …',
+  failed: 'The index did not load. Check the connection, then open the search again.',
+  help: 'Try lag, acks or --from-beginning. ↑ and ↓ choose a result, Enter opens it.',
+  nothing: 'No results for “{query}”. Try fewer or shorter words.',
+  count: 'Results: {count}',
+  term: 'Term',
+  lesson: 'Lesson',
+  command: 'Command',
+  option: 'Option',
+  setting: 'Setting',
+};

@@ -1,0 +1,48 @@
+import { sentences } from '../../../lab/runtime/timeline/sentences.ts';
+
+export const en = {
+  ...sentences,
+  subject: 'Subject',
+  all: 'All subjects',
+  writes: 'Writes',
+  reads: 'Reads',
+  groups: 'Rebalances',
+  quorum: 'Elections',
+  transactions: 'Transactions',
+  other: 'Other requests',
+  routine: 'Heartbeats',
+  allEmpty: 'Recording. Run a Kafka command, and its requests appear here.',
+  writesEmpty: 'Recording. Send a record, and its path to the replicas appears here.',
+  readsEmpty: 'Recording. Arrows appear when a consumer gets records or commits.',
+  groupsEmpty: 'Recording. Start or stop a consumer, and the rebalance appears here.',
+  quorumEmpty: 'Recording. Stop the active controller, and the election appears here.',
+  transactionsEmpty: 'Recording. Arrows appear when a producer uses a transaction.',
+  otherEmpty:
+    'Recording. Logins, admin requests and the replication of internal topics appear here.',
+  routineEmpty: 'Recording. Heartbeats, empty fetches and lookups appear here.',
+  chooseArrow:
+    'Solid arrows are requests, and dashed ones responses. Click one to go back in time; the cluster keeps running.',
+  notRecording: 'The recording is paused. The cluster keeps running.',
+  diagram: 'Sequence diagram',
+  moment: 'Moment',
+  back: 'Previous arrow',
+  next: 'Next arrow',
+  earlier: 'Earlier arrows',
+  later: 'Later arrows',
+  now: 'now',
+  live: 'Live',
+  exit: 'exits',
+  openFrame: 'Inspect frame',
+  closeFrame: 'Back to diagram',
+  masked: 'The rest of this frame may hold a password, so it was not recorded.',
+  state: 'State to show',
+  noState: 'No state is recorded for this moment.',
+  folded: '{duration} later · heartbeats, empty fetches and lookups: {count}',
+  quiet: '{duration} later',
+  flood: 'Gap: too much traffic. Frames missing from the next {duration}: {count}.',
+  paused: 'Gap: the recording was paused for {duration}.',
+  dropped: 'Gap: only 3 MiB are stored per subject. Older arrows dropped: {count}.',
+  recordedRun: 'Recorded run.',
+} as const;
+
+export type TimelineTexts = Readonly<Record<keyof typeof en, string>>;

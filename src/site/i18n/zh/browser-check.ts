@@ -1,0 +1,13 @@
+import type { en } from '../en/browser-check.ts';
+
+export const zh: typeof en = {
+  title: '检测浏览器',
+  intro:
+    '启动一个独立的实验环境，逐项检测课程用到的功能。大约需要一分钟，不影响你的学习进度。如果有检测项失败，请把报告复制给课程负责人。',
+  run: '开始检测',
+  running: '正在检测……',
+  passed: '{count} 项检测全部通过，可以正常学习。',
+  failed: '{count} 项检测中有 {failed} 项失败。',
+  copy: '复制报告',
+  copied: '已复制',
+};
