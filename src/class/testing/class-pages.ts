@@ -5,6 +5,7 @@ import { readBuiltSite } from '../../package/server/built-site.ts';
 import { createSiteServer } from '../../package/server/site-server.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { isInReach } from '../../testing/browser/in-place.ts';
+import { confirmQuestions } from '../../testing/browser/questions.ts';
 import { skipPrefetch } from '../../testing/browser/skip-prefetch.ts';
 import type { ClassroomServerOptions, RunningClassroom } from '../server/classroom.ts';
 import { ServedClass } from './served-class.ts';
@@ -25,7 +26,7 @@ export async function openComputer(browser: Browser, url: string): Promise<Page>
   onTestFinished(() => context.close());
   await skipPrefetch(context);
   const page = await context.newPage();
-  page.on('dialog', (dialog) => void dialog.accept());
+  await confirmQuestions(page);
   await page.goto(url);
   return page;
 }

@@ -8,6 +8,7 @@ import { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import { type EmbeddedKafka, startKafka } from '../../kafka/embedded/start-kafka.ts';
 import { buildPage } from '../../package/integration/efak-page.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
+import { answer } from '../../testing/browser/questions.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
 import { EfakClient } from '../testing/efak-client.ts';
 import { startEfakOnNode } from '../testing/efak-on-node.ts';
@@ -159,20 +160,18 @@ test('the form and the list say that a rule cannot deliver, and a rule can be ed
 
 test('a setting is edited in its unit, and reset to its default', async () => {
   const page = await open('topics/orders/settings');
-  const questions: string[] = [];
-  page.on('dialog', (dialog) => questions.push(dialog.message()) && void dialog.accept());
   const edit = page.getByRole('button', { name: 'Edit retention.ms' });
   await edit.click();
   await page.getByLabel('Value').fill('1.5');
   await page.getByLabel('Unit').selectOption('h');
   await page.getByRole('button', { name: 'Save' }).click();
+  expect(await answer(page)).toContain('Kafka may delete records');
   await page.getByText('Default: 7 d').waitFor();
   expect(await page.getByText('90 min').getAttribute('title')).toBe('5400000');
   await edit.click();
   await page.getByRole('button', { name: 'Use the default' }).click();
   await edit.waitFor();
   await page.getByText('90 min').waitFor({ state: 'detached' });
-  expect(questions).toEqual([expect.stringContaining('Kafka may delete records')]);
 });
 
 test('the dialog sends a tombstone with a header to a partition', async () => {
@@ -198,9 +197,9 @@ test('a group loses the offsets of one topic, and a topic is deleted only by its
   const reset = { topic: 'old', to: 'latest', confirm: 'yes' };
   await expect.poll(() => client.json(`${api}/groups/billing/offsets`, reset)).toHaveLength(1);
   const page = await open('groups/billing');
-  page.on('dialog', (dialog) => void dialog.accept());
   await page.selectOption('[name=offsetsOf]', 'old');
   await page.getByRole('button', { name: 'Delete', exact: true }).click();
+  await answer(page);
   await expect
     .poll(() => client.json(`${api}/groups/billing`))
     .toMatchObject({ topics: ['orders'] });

@@ -6,6 +6,7 @@ import { serveHttp } from '../../base/http/http-server.ts';
 import { startKafka } from '../../kafka/embedded/start-kafka.ts';
 import { buildPage } from '../../package/integration/efak-page.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
+import { confirmQuestions } from '../../testing/browser/questions.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
 import type { PartitionDetail } from '../collect/cluster-admin.ts';
 import { EfakClient } from '../testing/efak-client.ts';
@@ -44,7 +45,7 @@ test('an operator plans a move, cancels it, and then lets it finish', async () =
   const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 390, height: 800 } });
-  page.on('dialog', (dialog) => void dialog.accept());
+  await confirmQuestions(page);
   await page.request.post(`${origin}/api/session`, {
     data: { username: 'admin', password: '123456' },
   });

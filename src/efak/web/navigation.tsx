@@ -1,6 +1,8 @@
+import { Icon } from '../../ui/controls/icon.tsx';
+import type { IconName } from '../../ui/controls/icon-paths.ts';
+import { Select } from '../../ui/controls/select.tsx';
 import { fill } from '../../ui/translate.ts';
 import type { LiveSnapshot } from '../api/cluster-routes.ts';
-import { Icon, type IconName } from './controls/icon.tsx';
 import { Link } from './controls/link.tsx';
 import {
   can,
@@ -91,15 +93,12 @@ export function Navigation({ user, alias, view, snapshot }: Props) {
         <Icon name="logo" />
         {text.title}
       </Link>
-      <select
+      <Select
         aria-label={text.cluster}
+        options={user.clusters.map((each) => [each, each])}
         value={alias}
-        onChange={(event) => navigate(`/${event.currentTarget.value}`)}
-      >
-        {user.clusters.map((each) => (
-          <option key={each}>{each}</option>
-        ))}
-      </select>
+        onChange={(chosen) => navigate(`/${chosen}`)}
+      />
       <nav aria-label={text.views}>
         {sectionsOf(snapshot).map(([title, entries]) => [
           title !== '' && <small key={title}>{title}</small>,

@@ -1,6 +1,6 @@
 // Loads when the learner opens the bridge's dialog, or when a lab starts in a paired tab.
 import { render, type VNode } from 'preact';
-import { showModal } from '../frame/modal.tsx';
+import { showSingleDialog } from '../../ui/controls/dialog.tsx';
 import { bridgeTexts } from '../i18n/bridge-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
@@ -19,7 +19,7 @@ export function resumeBridge(lab: RunningLab): void {
 
 export function openBridge(lab: RunningLab): void {
   const link = linkOf(lab);
-  showModal({ name: 'bridge-dialog', label: text.title }, (close) => (
+  showSingleDialog({ name: 'bridge-dialog', label: text.title }, (close) => (
     <BridgeDialog link={link} close={close} />
   ));
 }

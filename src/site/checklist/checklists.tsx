@@ -1,5 +1,6 @@
 import { render } from 'preact';
 import type { Step } from '../../course/model/lesson.ts';
+import { ask } from '../frame/ask.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { stepTexts } from '../i18n/step-texts.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
@@ -65,7 +66,12 @@ export class Checklists {
       step?.update({ isUnfolded: true });
     } else if (name === 'stop') this.#running?.stop.abort(new Error(this.#page.words.stopped));
     else if (step !== undefined && action !== undefined) {
-      if (name !== 'retry' || confirm(this.#page.words.retryConfirm)) void this.#run(step, action);
+      const { retry, retryConfirm } = this.#page.words;
+      if (name !== 'retry') void this.#run(step, action);
+      else
+        void ask(retryConfirm, retry).then((isSure) =>
+          isSure ? this.#run(step, action) : undefined,
+        );
     }
   }
 

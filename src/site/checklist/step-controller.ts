@@ -4,6 +4,7 @@ import { withPassedStep } from '../../course/model/progress.ts';
 import { fill } from '../../ui/translate.ts';
 import { readClassItem } from '../class/class-token.ts';
 import { pointCost } from '../class/point-cost.ts';
+import { ask } from '../frame/ask.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import type { LessonTexts } from '../i18n/en/lesson.ts';
 import type { StepTexts } from '../i18n/en/step.ts';
@@ -148,7 +149,7 @@ export class StepController {
     const earlier = lesson.lab.steps.slice(0, lesson.lab.steps.indexOf(this.step));
     const open = earlier.flatMap(({ id }) => (ticked.has(id) ? [] : id));
     const points = pointCost(lesson, [...open, ...stepIds]);
-    if (points === 0 || confirm(fill(words.costsPoints, { points }))) return true;
+    if (points === 0 || (await ask(fill(words.costsPoints, { points })))) return true;
     this.update({ result: undefined });
     return false;
   }

@@ -2,6 +2,7 @@ import { render } from 'preact';
 import { appMachine } from '../../course/drills/places.ts';
 import { faultIds } from '../../course/drills/seed.ts';
 import { fill } from '../../ui/translate.ts';
+import { ask } from '../frame/ask.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { drillTexts } from '../i18n/drill-texts.ts';
 import { lang } from '../i18n/page-language.ts';
@@ -27,7 +28,7 @@ countTime(() => pageLab().isRunning && !isDebriefed);
 onPlainStart(showServices);
 
 place('give-up').addEventListener('click', async () => {
-  if (!confirm(text.giveUpConfirm)) return;
+  if (!(await ask(text.giveUpConfirm, text.giveUp))) return;
   await endDrill();
   document.getElementById('debrief')?.focus();
 });

@@ -9,6 +9,7 @@ import {
 } from '../../class/testing/class-pages.ts';
 import { lesson } from '../../class/testing/test-classroom.ts';
 import { writeHomeworkFile } from '../../class/work/homework-file.ts';
+import { questionAfter } from '../../testing/browser/questions.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 let browser: Browser;
@@ -24,12 +25,6 @@ const asFile = (name: string, text: string | Buffer) => ({
   buffer: Buffer.from(text),
 });
 
-/** Clicks a button, and returns the question that the page asks. The page's computer confirms it. */
-async function questionAfter(page: Page, button: string): Promise<string> {
-  const [dialog] = await Promise.all([page.waitForEvent('dialog'), click(page, button)]);
-  return dialog.message();
-}
-
 /** A learner's panel fetches the titles. They replace ids, which can move its buttons during a click. */
 async function untilTitled(page: Page, lessonTitle: string): Promise<void> {
   await page.locator('.class-panel .class-steps summary', { hasText: lessonTitle }).waitFor();
@@ -42,7 +37,9 @@ async function assignLate(pages: ClassPages): Promise<Page> {
   await owner.getByLabel('Title').fill('作业一');
   await owner.getByLabel('Due').fill('2020-01-02');
   await owner.locator('.teach-steps input').first().check();
-  expect(await questionAfter(owner, 'Save')).toMatch(/Jan 2, 2020, 11:59\sPM has passed/);
+  expect(await questionAfter(owner, () => click(owner, 'Save'))).toMatch(
+    /Jan 2, 2020, 11:59\sPM has passed/,
+  );
   await owner.getByText('0 of 0 submitted').waitFor();
   return owner;
 }
@@ -58,7 +55,9 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await click(ada, 'Assignments');
   await expectInView(ada.getByRole('heading', { name: '作业一 overdue' }));
   await untilTitled(ada, 'Your first message');
-  expect(await questionAfter(ada, 'Submit')).toMatch(/not passed earn no points.*counts as late/s);
+  expect(await questionAfter(ada, () => click(ada, 'Submit'))).toMatch(
+    /not passed earn no points.*counts as late/s,
+  );
   await ada.getByText('Submission received').waitFor();
   await expectInView(ada.locator('.class-outcome', { hasText: 'Submission received' }));
   expect(await ada.getByText('overdue').count()).toBe(0);
@@ -69,7 +68,9 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   lab.send({ type: 'checked', lesson, step: 'broker', passed: true, found: '' });
   await expectInView(ada.getByText('You have passed steps since your submission'));
   await row.getByText('reported 1').waitFor();
-  expect(await questionAfter(ada, 'Withdraw')).toContain('Withdraw your submission?');
+  expect(await questionAfter(ada, () => click(ada, 'Withdraw'))).toContain(
+    'Withdraw your submission?',
+  );
   await ada.getByText('Your submission is withdrawn').waitFor();
   await row.getByText(/^withdrawn .* \(overdue\)$/).waitFor();
 
@@ -81,7 +82,7 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await owner.getByLabel('Manual grade').fill('85');
   const table = owner.locator('.teach-scroll:has(.teach-results)');
   expect(await table.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
-  expect(await questionAfter(owner, 'Save')).toContain('85 is more than');
+  expect(await questionAfter(owner, () => click(owner, 'Save'))).toContain('85 is more than');
   await ada.getByText('85 of 10 points').waitFor();
   expect(await ada.getByRole('button', { name: 'Withdraw' }).count()).toBe(0);
   await click(owner, 'Grades');
@@ -123,13 +124,9 @@ test('a learner sees which steps are assigned, and keeps the place in the text w
   await close.click({ scroll: 'none' });
   await expectInView(heading);
 
-  ada.removeAllListeners('dialog');
-  const asked = ada.waitForEvent('dialog').then((dialog) => dialog.dismiss().then(() => dialog));
-  await pressInStep(
-    ada.locator('section.step:has([data-assigned])').last().locator('lesson-step'),
-    'solve',
-  );
-  expect((await asked).message()).toContain('can cost you up to 10 points');
+  const step = ada.locator('section.step:has([data-assigned])').last().locator('lesson-step');
+  const asked = await questionAfter(ada, () => pressInStep(step, 'solve'), 'cancel');
+  expect(asked).toContain('can cost you up to 10 points');
 });
 
 test('a syntax error is named before submitting, and Re-check blames it only if its own lab works', async () => {
@@ -150,7 +147,9 @@ test('a syntax error is named before submitting, and Re-check blames it only if 
   await click(ada, 'Assignments');
   await ada.getByText('10 of 10 points').waitFor();
   await untilTitled(ada, 'Kafka Streams, Flink and Spark');
-  expect(await questionAfter(ada, 'Submit')).toContain('Export.ts: Unexpected token');
+  expect(await questionAfter(ada, () => click(ada, 'Submit'))).toContain(
+    'Export.ts: Unexpected token',
+  );
 
   await owner.context().route(/\/streams-[\w-]+\.js/, (route) => route.abort());
   await click(owner, 'Re-check all');
@@ -197,7 +196,9 @@ test('a form asks before it saves an assignment that has changed while it was op
   await owner.getByLabel('Title').fill('作业二');
   await click(owner, 'Release grades');
   await owner.getByRole('button', { name: 'Release grades' }).waitFor({ state: 'detached' });
-  expect(await questionAfter(owner, 'Save')).toMatch(/^This assignment was changed while/);
+  expect(await questionAfter(owner, () => click(owner, 'Save'))).toMatch(
+    /^This assignment was changed while/,
+  );
   await owner.getByRole('option', { name: '作业二' }).waitFor({ state: 'attached' });
 });
 
@@ -253,7 +254,9 @@ test('an assignment is copied to another class once, and a restore asks about a 
   await click(owner, 'All classes');
   await owner.getByRole('row', { name: '二班' }).waitFor();
   await owner.getByLabel('Backup').setInputFiles(asFile('backup.json', backup));
-  expect(await questionAfter(owner, 'Restore as a new class')).toContain('already exists');
+  expect(await questionAfter(owner, () => click(owner, 'Restore as a new class'))).toContain(
+    'already exists',
+  );
   await owner.getByRole('row', { name: '二班' }).nth(1).waitFor();
 });
 

@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { answer } from '../../testing/browser/questions.ts';
 import { recordTexts } from '../../testing/browser/record-texts.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
@@ -111,8 +112,8 @@ test('Retry takes an attempt back, and keeps the learner’s program', async () 
   const { page, card, press } = await openAt(firstLesson, 'write');
   await page.evaluate("lab.solve('broker').then(() => lab.solve('write'))");
   await exec(page, "echo 'console.log(42)' > ~/mine.js");
-  page.once('dialog', (dialog) => void dialog.accept());
   await press('retry');
+  await answer(page);
   await card.getByText('The lab is at the start of this step.').waitFor({ timeout: 90_000 });
   const state = `jps | grep -c Kafka; ${topics} --list | grep -c greetings; ls ~; node ~/mine.js`;
   expect(await exec(page, state)).toBe('1\n0\nmine.js\norder.sh\n42\n');
@@ -122,8 +123,8 @@ test('the editor refuses edits while Retry repeats the earlier steps', async () 
   const { page, card, press } = await openAt('/en/00-start/02-producer/', 'key');
   const editor = page.getByRole('textbox', { name: /Orders.ts$/ });
   await editor.pressSequentially('/*mine*/');
-  page.once('dialog', (dialog) => void dialog.accept());
   await press('retry');
+  await answer(page);
   const refusal = page.getByText('The lab is replaying the earlier steps.');
   await expect
     .poll(() => editor.press(';').then(() => refusal.isVisible()), { timeout: 60_000 })
@@ -135,9 +136,9 @@ test('the editor refuses edits while Retry repeats the earlier steps', async () 
 test('a page that is left during Retry comes back with the learner’s program', async () => {
   const { page, card, press } = await openAt('/en/00-start/02-producer/', 'key');
   await exec(page, "echo '// mine' > ~/shop/Orders.ts");
-  page.once('dialog', (dialog) => void dialog.accept());
   const shown = await recordTexts(card);
   await press('retry');
+  await answer(page);
   await expect.poll(shown, { timeout: 90_000 }).toContain('earlier step');
   await page.reload();
   expect(await exec(page, 'cat ~/shop/Orders.ts*')).toBe('// mine\n');

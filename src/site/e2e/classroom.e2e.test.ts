@@ -10,6 +10,7 @@ import {
   launchClassBrowser,
 } from '../../class/testing/class-pages.ts';
 import { lesson } from '../../class/testing/test-classroom.ts';
+import { confirmQuestions } from '../../testing/browser/questions.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 let browser: Browser;
@@ -113,7 +114,7 @@ test('a roster, work without the server, a shared computer and a new address end
 
   // The lab still runs in another tab.
   const tab = await shared.context().newPage();
-  tab.once('dialog', (dialog) => void dialog.accept());
+  await confirmQuestions(tab);
   await tab.goto(`${pages.origin}/class`);
   const saved = unzipSync(await downloaded(tab, 'Download my work'));
   expect(strFromU8(saved[`${lesson}/worker1/home/learner/notes.txt`]!)).toBe('李娜的笔记');

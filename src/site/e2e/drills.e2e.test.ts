@@ -3,6 +3,7 @@ import { drillOf } from '../../course/drills/drill.ts';
 import { faultIdOf, findSeed } from '../../course/drills/seed.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { answer } from '../../testing/browser/questions.ts';
 
 let site: SiteUnderTest;
 
@@ -64,8 +65,8 @@ test('a bad seed gets a message, and giving up shows the debrief without a tick'
   expect(await page.locator('.drill-alert').textContent()).toBe(
     `“<b>七” is not a drill number. Drills are numbered from 1 to 1249999. Here is drill ${seed} instead.`,
   );
-  page.once('dialog', (dialog) => void dialog.accept());
   await page.getByRole('button', { name: 'Give up' }).click();
+  await answer(page);
   await page.getByRole('heading', { name: 'The shortest diagnosis' }).waitFor();
   expect(await page.locator('main').textContent()).toContain('Faults solved: 0 of 20');
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { answer } from '../../testing/browser/questions.ts';
 
 let site: SiteUnderTest;
 
@@ -33,13 +34,8 @@ test('the editor saves, asks before it drops text, and knows vi', async () => {
   await expect.poll(saved).toBe('abc');
 
   await text.press('x');
-  let question = '';
-  page.once('dialog', (dialog) => {
-    question = dialog.message();
-    void dialog.dismiss();
-  });
   await page.getByTitle('Close a.txt').click();
-  expect(question).toContain('a.txt has unsaved changes');
+  expect(await answer(page, 'cancel')).toContain('a.txt has unsaved changes');
   expect(await text.isVisible()).toBe(true);
   await context.close();
 });
@@ -164,8 +160,8 @@ test('files are created, renamed, uploaded, downloaded and deleted, and Java lea
   await page.getByText('gbk.txt is not UTF-8 text').waitFor();
   const [saved] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
   expect(readFileSync(await saved.path())).toEqual(gbk);
-  page.once('dialog', (dialog) => void dialog.accept());
   await button('Delete').click();
+  await answer(page);
   await page.getByRole('treeitem', { name: 'gbk.txt' }).waitFor({ state: 'detached' });
 
   const scripts = { start: 'node --import brokerlab/typescript a.ts' };

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { answer } from '../../testing/browser/questions.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 /** The terminals with mouse and keyboard, at 1366 × 650 on plain http. */
@@ -141,8 +142,8 @@ test('Retry and a reload keep a terminal’s directory and exported variables', 
   const expectPlace = () => enter('clear; echo "$PWD $A [$GONE]"', /^\/tmp a;b=中 \+ \[]\n/);
   await enter("export GONE=1; cd /tmp; export A='a;b=中 +'; unset GONE", /tmp\]\$$/);
   await page.evaluate('lab.exec("echo echo mine > ~/mine.sh; chmod +x ~/mine.sh")');
-  page.once('dialog', (dialog) => void dialog.accept());
   await pressInStep(page.locator('#topic lesson-step'), 'retry');
+  await answer(page);
   await page.getByText('The lab is at the start of this step.').waitFor({ timeout: 90_000 });
   await expectPlace();
   expect(await page.evaluate('lab.exec("~/mine.sh")')).toMatchObject({ stdout: 'mine\n' });

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { answer } from '../../testing/browser/questions.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 /** The terminals' tabs, and a lab that starts again. */
@@ -35,8 +36,8 @@ test('a reset brings back fresh machines, without the work and the progress', as
   await step.and(page.locator('[data-passed]')).waitFor();
   await exec(page, 'echo mine > ~/mine.txt');
   await page.getByRole('button', { name: 'Options' }).click();
-  page.once('dialog', (dialog) => void dialog.accept());
   await page.getByRole('button', { name: 'Reset lab' }).click();
+  await answer(page);
   await page.getByText('The lab is back at the start of the lesson.').waitFor();
   expect(await exec(page, 'ls ~; jps | grep -c Kafka')).toBe('order.sh\n0\n');
   await expect.poll(() => step.getAttribute('data-passed')).toBe(null);

@@ -5,6 +5,7 @@ import { ClassPages, click } from '../../class/testing/class-pages.ts';
 import { lesson } from '../../class/testing/test-classroom.ts';
 import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
+import { confirmQuestions, questionAfter } from '../../testing/browser/questions.ts';
 
 let browser: Browser;
 
@@ -48,7 +49,7 @@ class Desk {
 
   async open(): Promise<Page> {
     const page = await this.#context.newPage();
-    page.on('dialog', (dialog) => void dialog.accept());
+    await confirmQuestions(page);
     await page.goto(this.#url);
     await page.evaluate('lab.start()');
     return page;
@@ -217,7 +218,6 @@ test('work from before the sign-in counts once it is claimed, and a file that gr
     .click();
   await page.getByText('In class as').waitFor();
   expect(await sh(page, 'cat ~/last.txt')).toBe('new');
-  const asked = page.waitForEvent('dialog');
-  await page.locator('lesson-step[data-step="write"] [data-action="solve"]').dispatchEvent('click');
-  expect((await asked).message()).toContain('up to 2 points');
+  const solve = page.locator('lesson-step[data-step="write"] [data-action="solve"]');
+  expect(await questionAfter(page, () => solve.dispatchEvent('click'))).toContain('up to 2 points');
 });

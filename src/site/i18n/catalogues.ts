@@ -18,6 +18,7 @@ import { panelTexts } from './panel-texts.ts';
 import { performanceTexts } from './performance-texts.ts';
 import { playgroundTexts } from './playground-texts.ts';
 import { projectReadme } from './project-readme-texts.ts';
+import { questionTexts } from './question-texts.ts';
 import { reviewTexts } from './review-texts.ts';
 import { savingTexts } from './saving-texts.ts';
 import { windowLabPage } from './scripting-texts.ts';
@@ -52,6 +53,7 @@ export const catalogues: readonly Catalogue<unknown>[] = [
   performanceTexts,
   playgroundTexts,
   projectReadme,
+  questionTexts,
   reviewTexts,
   searchTexts,
   settingPurposes,

@@ -1,7 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
+import { IconButton } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/controls/dialog.tsx';
 import '../styles/more-menu.css';
-import { IconButton } from './controls.tsx';
 
 /**
  * A button that opens a list of further buttons. The list is a modal dialog, so no pane clips it and
@@ -9,15 +10,6 @@ import { IconButton } from './controls.tsx';
  */
 export function MoreMenu(props: { label: string; children: ComponentChildren }): VNode {
   const [isOpen, setOpen] = useState(false);
-  const dialog = useRef<HTMLDialogElement>(null);
-  useLayoutEffect(() => {
-    const menu = dialog.current;
-    const button = menu?.previousElementSibling?.getBoundingClientRect();
-    if (!menu || !button) return;
-    menu.showModal();
-    menu.style.left = `${Math.max(0, button.right - menu.offsetWidth)}px`;
-    menu.style.top = `${Math.min(button.bottom, innerHeight - menu.offsetHeight)}px`;
-  }, [isOpen]);
   return (
     <>
       <IconButton
@@ -27,17 +19,24 @@ export function MoreMenu(props: { label: string; children: ComponentChildren }):
         onClick={() => setOpen(true)}
       />
       {isOpen && (
-        <dialog
-          ref={dialog}
+        <Dialog
           class="more-menu"
-          aria-label={props.label}
-          // Closes before the chosen action runs, so that the action can move the focus.
-          onClickCapture={() => dialog.current?.close()}
+          label={props.label}
+          onOpen={dropDown}
           onClose={() => setOpen(false)}
         >
-          {props.children}
-        </dialog>
+          {() => props.children}
+        </Dialog>
       )}
     </>
   );
+}
+
+function dropDown(menu: HTMLDialogElement): void {
+  // Closes before the chosen action runs, so that the action can move the focus.
+  menu.addEventListener('click', () => menu.close(), { capture: true });
+  const button = menu.previousElementSibling?.getBoundingClientRect();
+  if (button === undefined) return;
+  menu.style.left = `${Math.max(0, button.right - menu.offsetWidth)}px`;
+  menu.style.top = `${Math.min(button.bottom, innerHeight - menu.offsetHeight)}px`;
 }

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { showSingleDialog } from '../../ui/controls/dialog.tsx';
 import { fill } from '../../ui/translate.ts';
-import { showModal } from '../frame/modal.tsx';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { playgroundTexts } from '../i18n/playground-texts.ts';
@@ -20,7 +20,9 @@ const text = textsIn(playgroundTexts, lang);
 const opened = visit.link instanceof LinkError ? undefined : visit.link;
 
 export function openShare(): void {
-  showModal({ name: 'share-dialog', label: text.shareTitle }, (close) => <Share close={close} />);
+  showSingleDialog({ name: 'share-dialog', label: text.shareTitle }, (close) => (
+    <Share close={close} />
+  ));
 }
 
 function Share({ close }: { close(): void }): VNode {

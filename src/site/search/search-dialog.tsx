@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { showSingleDialog } from '../../ui/controls/dialog.tsx';
 import { fill } from '../../ui/translate.ts';
-import { showModal } from '../frame/modal.tsx';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { searchTexts } from '../i18n/search-texts.ts';
@@ -13,7 +13,9 @@ const moves: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 let loaded: SearchIndex | undefined;
 
 export function openSearch(): void {
-  showModal({ name: 'search-dialog', label: text.title }, (close) => <Search close={close} />);
+  showSingleDialog({ name: 'search-dialog', label: text.title }, (close) => (
+    <Search close={close} />
+  ));
 }
 
 function Search({ close }: { close(): void }): VNode {

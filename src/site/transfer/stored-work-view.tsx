@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { fill } from '../../ui/translate.ts';
+import { ask } from '../frame/ask.ts';
 import { readOutline } from '../frame/outline.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
@@ -24,9 +25,9 @@ export function StoredWork({ version, onChange }: ViewProps): VNode {
   const [trouble, setTrouble] = useState('');
   const read = () => readStoredWork().then(setLessons, () => setTrouble(text.unreadable));
   useEffect(() => void read(), [version]);
-  const remove = (question: string, work: () => Promise<unknown>) => {
-    if (!confirm(question)) return;
-    void work()
+  const remove = async (question: string, action: string, work: () => Promise<unknown>) => {
+    if (!(await ask(question, action))) return;
+    await work()
       .then(
         () => setTrouble(''),
         () => setTrouble(text.notDeleted),
@@ -50,7 +51,7 @@ export function StoredWork({ version, onChange }: ViewProps): VNode {
 
 interface LessonProps {
   readonly lesson: StoredLesson;
-  remove(question: string, work: () => Promise<unknown>): void;
+  remove(question: string, action: string, work: () => Promise<unknown>): Promise<void>;
 }
 
 function Lesson({ lesson, remove }: LessonProps): VNode {
@@ -78,7 +79,11 @@ function Lesson({ lesson, remove }: LessonProps): VNode {
         )}
         <button
           type="button"
-          onClick={() => remove(fill(text.deleteSure, { title }), () => deleteLesson(lesson))}
+          onClick={() =>
+            void remove(fill(text.deleteSure, { title }), text.deleteLesson, () =>
+              deleteLesson(lesson),
+            )
+          }
         >
           {text.deleteLesson}
         </button>
@@ -97,7 +102,7 @@ function Lesson({ lesson, remove }: LessonProps): VNode {
           <button
             type="button"
             class="quiet"
-            onClick={() => remove(text.deleteLabSure, () => forgetSlot(slot))}
+            onClick={() => void remove(text.deleteLabSure, text.deleteLab, () => forgetSlot(slot))}
           >
             {text.deleteLab}
           </button>

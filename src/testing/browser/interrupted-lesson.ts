@@ -1,4 +1,5 @@
 import { type Evaluating, untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
+import { confirmingScript } from './questions.ts';
 
 /** A page of Playwright or of `firefox.ts`. */
 export interface LessonPage extends Evaluating {
@@ -28,7 +29,7 @@ const interruptions = {
   },
   async 'other language'(page) {
     const before = await page.evaluate<string>('location.pathname');
-    await page.evaluate('window.confirm = () => true');
+    await page.evaluate(confirmingScript);
     await page.evaluate("document.querySelector('.site-tools a[hreflang]').click()");
     const isThere = `document.readyState === 'complete' && location.pathname !== '${before}'`;
     await until(page, isThere);

@@ -1,5 +1,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { askQuestion } from '../../../ui/controls/question.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
 import { text } from '../page-state.ts';
 import { call, ServerError } from '../server.ts';
 import { useReveal } from './use-reveal.ts';
@@ -34,7 +36,8 @@ export function ActionForm(props: Props) {
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
-    if (confirm !== undefined && !globalThis.confirm(confirm)) return;
+    const question = confirm && { text: confirm, action, cancel: text.cancel };
+    if (question && !(await askQuestion(question))) return;
     isBusy.value = true;
     problem.value = '';
     try {
@@ -112,21 +115,11 @@ interface SelectProps {
   readonly onChange?: (value: string) => void;
 }
 
-export function Select({ name, label, options, value: chosen, onChange }: SelectProps) {
+export function SelectField({ label, ...select }: SelectProps) {
   return (
     <label>
       {label}
-      <select
-        name={name}
-        {...(chosen !== undefined && { value: chosen })}
-        onChange={({ currentTarget }) => onChange?.(currentTarget.value)}
-      >
-        {options.map(([value, shown]) => (
-          <option key={value} value={value}>
-            {shown}
-          </option>
-        ))}
-      </select>
+      <Select {...select} />
     </label>
   );
 }

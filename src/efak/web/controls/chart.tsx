@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { shownDay, shownNumber, shownTime, text } from '../page-state.ts';
 import { CopyButton } from './copy-button.tsx';
-import { Icon } from './icon.tsx';
 
 export interface Line {
   readonly name: string;

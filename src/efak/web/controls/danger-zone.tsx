@@ -1,10 +1,10 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { text } from '../page-state.ts';
 import { ActionForm, Input } from './action-form.tsx';
 import { DialogButton } from './dialog.tsx';
-import { Icon } from './icon.tsx';
 
 export function DangerZone({ children }: { readonly children: ComponentChildren }) {
   return (

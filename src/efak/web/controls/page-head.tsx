@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { Icon } from './icon.tsx';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { Link } from './link.tsx';
 
 interface Props {

@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { text } from '../page-state.ts';
 import { type Cell, contentOf, isFigureColumn, rankOf, wordsOf } from './cells.ts';
-import { Icon } from './icon.tsx';
 
 export interface Row {
   readonly key: string;
@@ -138,7 +138,7 @@ function Heading(props: {
           onClick={() => grid.onSort({ column: index, isReversed: isSorted && !order.isReversed })}
         >
           {columns[index]}
-          {isSorted && <Icon name="sort" />}
+          {isSorted && <Icon name="arrowDown" />}
         </button>
       ) : (
         columns[index]

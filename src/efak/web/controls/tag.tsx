@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { Icon, type IconName } from './icon.tsx';
+import { Icon } from '../../../ui/controls/icon.tsx';
+import type { IconName } from '../../../ui/controls/icon-paths.ts';
 
 export type Tone = 'good' | 'wait' | 'bad' | 'quiet';
 

@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { fill } from '../../../ui/translate.ts';
 import type { Message, MessagePage } from '../../records/message.ts';
-import { Icon } from '../controls/icon.tsx';
 import { UndecodedNote, UnreadList } from '../controls/unread-list.tsx';
 import { isInLab, query, queryOf, shownNumber, text } from '../page-state.ts';
 import { call } from '../server.ts';

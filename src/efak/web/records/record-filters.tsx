@@ -1,4 +1,5 @@
 import { type Signal, useSignal } from '@preact/signals';
+import { Select } from '../../../ui/controls/select.tsx';
 import { searchPlaces } from '../../records/message.ts';
 import type { ByteFormat } from '../../records/shown-bytes.ts';
 import { navigate, path, query, queryOf, text } from '../page-state.ts';
@@ -119,19 +120,14 @@ function Choice({ name, label, options, isBare, chosen }: ChoiceProps) {
   return (
     <label class={isBare ? '' : 'field'}>
       <span class={isBare ? 'visually-hidden' : 'soft'}>{label}</span>
-      <select
+      <Select
         name={name}
+        options={options}
         value={isListed ? value.value : ''}
-        onChange={({ currentTarget }) => {
-          value.value = currentTarget.value;
+        onChange={(chosen) => {
+          value.value = chosen;
         }}
-      >
-        {options.map(([each, shown]) => (
-          <option key={each} value={each}>
-            {shown}
-          </option>
-        ))}
-      </select>
+      />
     </label>
   );
 }

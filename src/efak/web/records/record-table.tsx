@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import type { Message } from '../../records/message.ts';
-import { Icon } from '../controls/icon.tsx';
 import { query, shownBytes, shownInstant, text } from '../page-state.ts';
 import { RecordDetail } from './record-detail.tsx';
 import { lineOf, marked, RecordNotes } from './record-line.tsx';

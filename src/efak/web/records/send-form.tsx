@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { fill } from '../../../ui/translate.ts';
-import { ActionForm, type Fields, Input, Select } from '../controls/action-form.tsx';
+import { ActionForm, type Fields, Input, SelectField } from '../controls/action-form.tsx';
 import { navigate, text } from '../page-state.ts';
 import { recordAddress } from './record-address.ts';
 
@@ -58,7 +58,11 @@ export function SendForm({ alias, topic, path, partitions, onClose }: Props) {
       }}
     >
       <Input name="key" label={text.key} isOptional={!isTombstone.value} />
-      <Select name="partition" label={text.partition} options={[['', text.byKey], ...numbers]} />
+      <SelectField
+        name="partition"
+        label={text.partition}
+        options={[['', text.byKey], ...numbers]}
+      />
       <Input name="count" label={text.count} value="1" isNumber />
       <label class="wide">
         {text.value}

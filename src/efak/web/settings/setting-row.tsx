@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
 import type { ShownConfig } from '../../collect/shown-configs.ts';
-import { ActionForm, Input, Select } from '../controls/action-form.tsx';
+import { ActionForm, Input, SelectField } from '../controls/action-form.tsx';
 import { can, shownNumber, text, textNamed } from '../page-state.ts';
 import {
   choicesOf,
@@ -139,7 +139,13 @@ function ValueFields(props: FieldsProps) {
   const choices = choicesOf(name, first)?.map((each) => [each, each] as const);
   if (choices)
     return (
-      <Select name="value" label={text.value} options={choices} value={value} onChange={onChange} />
+      <SelectField
+        name="value"
+        label={text.value}
+        options={choices}
+        value={value}
+        onChange={onChange}
+      />
     );
   if (0 < unitsOf(name).length) return <AmountFields {...props} />;
   return <Input name="value" label={text.value} value={first} onInput={onChange} />;
@@ -167,7 +173,7 @@ function AmountFields({ name, value, onChange }: FieldsProps) {
           onInput={(each) => change({ amount: each })}
         />
       )}
-      <Select
+      <SelectField
         name="unit"
         label={text.unit}
         value={String(typed.value.factor)}

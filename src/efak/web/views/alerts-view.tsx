@@ -1,4 +1,5 @@
 import { useSignal } from '@preact/signals';
+import { askQuestion } from '../../../ui/controls/question.tsx';
 import type { ShownRule } from '../../alerts/alert-rule.ts';
 import type { AlertEvent } from '../../alerts/alert-store.ts';
 import type { DeliverySettings } from '../../alerts/obstacle.ts';
@@ -124,7 +125,11 @@ interface ActionsProps {
 
 function RuleActions({ rule, onDone, onEdit }: ActionsProps) {
   const path = `/api/alerts/${rule.id}`;
-  const tell = (answer: unknown) => alert(deliveryWords((answer as { delivery: string }).delivery));
+  const tell = (answer: unknown) =>
+    void askQuestion({
+      text: deliveryWords((answer as { delivery: string }).delivery),
+      action: text.close,
+    });
   return (
     <div class="actions">
       <button type="button" onClick={() => onEdit({ id: rule.id, part: 'rule' })}>

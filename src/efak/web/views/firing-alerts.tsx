@@ -1,8 +1,8 @@
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { type FiringAlert, targetOf } from '../../alerts/alert-rule.ts';
 import type { LiveSnapshot } from '../../api/cluster-routes.ts';
 import { ActionForm } from '../controls/action-form.tsx';
-import { Icon } from '../controls/icon.tsx';
 import { Link } from '../controls/link.tsx';
 import { can, deliveryWords, shownDuration, shownNumber, text } from '../page-state.ts';
 

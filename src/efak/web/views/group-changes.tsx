@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { fill } from '../../../ui/translate.ts';
 import type { GroupPartition } from '../../api/group-routes.ts';
-import { ActionForm, Select } from '../controls/action-form.tsx';
+import { ActionForm, SelectField } from '../controls/action-form.tsx';
 import { Danger, DangerZone, Deletion } from '../controls/danger-zone.tsx';
 import { useNames } from '../controls/name-input.tsx';
 import { can, navigate, text } from '../page-state.ts';
@@ -58,7 +58,7 @@ function OffsetDeletion({ groupId: group, path, partitions }: Props) {
         confirm={fill(text.reallyOffsets, { group, topic })}
         onDone={() => undefined}
       >
-        <Select
+        <SelectField
           name="offsetsOf"
           label={text.topic}
           value={topic}

@@ -1,4 +1,5 @@
 import { useSignal } from '@preact/signals';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import type { BrokerMetrics } from '../../collect/broker-metrics.ts';
 import { type KpiId, type KpiUnit, kpiIds, kpis } from '../../collect/kpis.ts';
@@ -65,18 +66,13 @@ function KpiHistory({ path, brokers, atMs }: HistoryProps) {
       <div class="row">
         <label>
           {text.metric}{' '}
-          <select
+          <Select
+            options={kpiIds.map((each) => [each, text[each]])}
             value={id.value}
-            onChange={(event) => {
-              id.value = event.currentTarget.value as KpiId;
+            onChange={(chosen) => {
+              id.value = chosen as KpiId;
             }}
-          >
-            {kpiIds.map((each) => (
-              <option key={each} value={each}>
-                {text[each]}
-              </option>
-            ))}
-          </select>
+          />
         </label>
         <SpanChoice hasLive={false} />
       </div>

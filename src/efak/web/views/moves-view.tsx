@@ -3,7 +3,7 @@ import { fill } from '../../../ui/translate.ts';
 import type { MovePage } from '../../api/move-routes.ts';
 import type { ClusterSnapshot } from '../../collect/cluster-snapshot.ts';
 import type { RunningMove } from '../../moves/running-moves.ts';
-import { ActionForm, Select } from '../controls/action-form.tsx';
+import { ActionForm, SelectField } from '../controls/action-form.tsx';
 import { bytesCell, type Cell, ranked } from '../controls/cells.ts';
 import { NameInput, useNames } from '../controls/name-input.tsx';
 import { PageHead } from '../controls/page-head.tsx';
@@ -95,7 +95,7 @@ function Running({ path, moves, throttle, onDone }: Props & MovePage) {
             keepsFields
             onDone={onDone}
           >
-            <Select name="throttle" label={text.newThrottle} options={rates} />
+            <SelectField name="throttle" label={text.newThrottle} options={rates} />
           </ActionForm>
           {cancel(moves, text.cancelAll)}
         </div>
@@ -173,7 +173,7 @@ function Plan({ path, moves, onDone }: Props) {
       {0 < moves.length && (
         <ActionForm path={path} action={text.execute} onDone={onDone}>
           <input type="hidden" name="plan" value={JSON.stringify(moves)} />
-          <Select
+          <SelectField
             name="throttle"
             label={text.throttle}
             options={[...rates, ['', text.notThrottled]]}

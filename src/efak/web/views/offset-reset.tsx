@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import { fill } from '../../../ui/translate.ts';
 import { parseMoment } from '../../api/parse-moment.ts';
 import type { PlannedOffset } from '../../collect/cluster-admin.ts';
-import { ActionForm, type Fields, Input, Select } from '../controls/action-form.tsx';
+import { ActionForm, type Fields, Input, SelectField } from '../controls/action-form.tsx';
 import { Table } from '../controls/table.tsx';
 import { useReveal } from '../controls/use-reveal.ts';
 import { shownMoment, shownNumber, text } from '../page-state.ts';
@@ -44,9 +44,13 @@ export function OffsetReset({ path, topics, members }: Props) {
             preview.value = { sent, plan: plan as readonly PlannedOffset[] };
           }}
         >
-          <Select name="topic" label={text.topic} options={topics.map((each) => [each, each])} />
+          <SelectField
+            name="topic"
+            label={text.topic}
+            options={topics.map((each) => [each, each])}
+          />
           <Input name="partitions" label={text.partitions} example={text.allOrSome} isOptional />
-          <Select
+          <SelectField
             name="to"
             label={text.to}
             options={scenarios.map((each) => [each, text[`to-${each}`]])}

@@ -10,7 +10,7 @@ import {
 } from '../../alerts/alert-rule.ts';
 import { type DeliverySettings, obstacleTo } from '../../alerts/obstacle.ts';
 import { matchesTarget } from '../../alerts/rule-targets.ts';
-import { ActionForm, Input, Select } from '../controls/action-form.tsx';
+import { ActionForm, Input, SelectField } from '../controls/action-form.tsx';
 import { NameInput, useNames } from '../controls/name-input.tsx';
 import { useReveal } from '../controls/use-reveal.ts';
 import { deliveryWords, text } from '../page-state.ts';
@@ -93,7 +93,7 @@ function LimitFields({ alias, rule }: Pick<Props, 'alias' | 'rule'>) {
   const count = names.filter((name) => matchesTarget(target.value, name)).length;
   return (
     <>
-      <Select
+      <SelectField
         name="kind"
         label={text.rule}
         value={kind.value}
@@ -145,7 +145,7 @@ function ChannelFields({ rule, settings }: Pick<Props, 'rule' | 'settings'>) {
       : undefined;
   return (
     <>
-      <Select
+      <SelectField
         name="channel"
         label={text.channel}
         value={channel.value}

@@ -1,4 +1,5 @@
 import { parse, stringify } from 'lossless-json';
+import { Select } from '../../../ui/controls/select.tsx';
 import type { SubjectRow } from '../../api/schema-routes.ts';
 import type { SubjectVersion } from '../../records/schema-registry.ts';
 import { Facts } from '../controls/facts.tsx';
@@ -57,16 +58,13 @@ export function SubjectView({
     <>
       <PageHead title={subject} parent={{ to: `/${alias}/schemas`, label: text.schemas }}>
         {found && (
-          <select
+          <Select
             class="end"
             aria-label={text.schemaVersion}
+            options={found.versions.map((each) => [each, `${text.schemaVersion} ${each}`])}
             value={found.version}
-            onChange={({ currentTarget }) => changeQuery({ version: currentTarget.value })}
-          >
-            {found.versions.map((each) => (
-              <option key={each} value={each}>{`${text.schemaVersion} ${each}`}</option>
-            ))}
-          </select>
+            onChange={(version) => changeQuery({ version })}
+          />
         )}
       </PageHead>
       {problem.value !== '' && <p class="notice">{problem}</p>}

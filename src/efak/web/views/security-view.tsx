@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { fill } from '../../../ui/translate.ts';
 import type { ShownAcl, ShownQuotas } from '../../api/security-routes.ts';
-import { ActionForm, Input, Select } from '../controls/action-form.tsx';
+import { ActionForm, Input, SelectField } from '../controls/action-form.tsx';
 import { NameInput, useNames } from '../controls/name-input.tsx';
 import { PageHead } from '../controls/page-head.tsx';
 import { Table } from '../controls/table.tsx';
@@ -89,9 +89,9 @@ function NewAcl(props: {
       <h2>{text.newAcl}</h2>
       <ActionForm path={props.path} keepsFields action={text.create} onDone={props.onDone}>
         <NameInput names={principals} name="principal" label={text.principal} value="User:" />
-        <Select name="permission" label={text.permission} options={same(['ALLOW', 'DENY'])} />
-        <Select name="operation" label={text.operation} options={same(operations)} />
-        <Select
+        <SelectField name="permission" label={text.permission} options={same(['ALLOW', 'DENY'])} />
+        <SelectField name="operation" label={text.operation} options={same(operations)} />
+        <SelectField
           name="resource"
           label={text.resource}
           options={same(resources)}
@@ -99,7 +99,7 @@ function NewAcl(props: {
             resource.value = value;
           }}
         />
-        <Select name="pattern" label={text.pattern} options={same(['LITERAL', 'PREFIXED'])} />
+        <SelectField name="pattern" label={text.pattern} options={same(['LITERAL', 'PREFIXED'])} />
         <NameInput name="name" label={text.name} names={['*', ...names]} />
       </ActionForm>
     </section>
@@ -128,9 +128,9 @@ function Quotas({ path }: { path: string }) {
       <section class="card">
         <h2>{text.setQuota}</h2>
         <ActionForm path={path} action={text.set} onDone={reload}>
-          <Select name="type" label={text.entity} options={same(['user', 'client-id'])} />
+          <SelectField name="type" label={text.entity} options={same(['user', 'client-id'])} />
           <Input name="name" label={text.nameOrDefault} isOptional />
-          <Select name="quota" label={text.quota} options={same(quotaNames)} />
+          <SelectField name="quota" label={text.quota} options={same(quotaNames)} />
           <Input name="value" label={text.emptyRemoves} isNumber isOptional />
         </ActionForm>
       </section>

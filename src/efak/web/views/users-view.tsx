@@ -1,5 +1,5 @@
 import { fill } from '../../../ui/translate.ts';
-import { ActionForm, Input, Select } from '../controls/action-form.tsx';
+import { ActionForm, Input, SelectField } from '../controls/action-form.tsx';
 import { PageHead } from '../controls/page-head.tsx';
 import { Table } from '../controls/table.tsx';
 import { session, text } from '../page-state.ts';
@@ -33,7 +33,7 @@ export function UsersView() {
         <ActionForm path="/api/users" action={text.create} onDone={reload}>
           <Input name="username" label={text.username} />
           <Input name="password" label={text.firstPassword} />
-          <Select name="role" label={text.userRole} options={roleOptions} />
+          <SelectField name="role" label={text.userRole} options={roleOptions} />
         </ActionForm>
       </section>
     </>
@@ -51,7 +51,7 @@ function UserActions({ user, onDone }: { user: UserRow; onDone: () => void }) {
   return (
     <div class="actions">
       <ActionForm path={`${path}/role`} action={text.change} onDone={onDone}>
-        <Select key={user.role} name="role" label={text.userRole} options={ownRoleFirst} />
+        <SelectField key={user.role} name="role" label={text.userRole} options={ownRoleFirst} />
       </ActionForm>
       <ActionForm
         method="DELETE"

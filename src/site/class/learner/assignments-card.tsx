@@ -5,6 +5,7 @@ import type { Grade } from '../../../class/grades/grade.ts';
 import { deadlinesOf, failuresOf } from '../../../class/grades/grade-words.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { listOf } from '../../work/file-list.ts';
 import { flush, flushTab } from '../../work/flush.ts';
 import { GradeAccount } from '../grade-account.tsx';
@@ -23,14 +24,15 @@ async function submit({ id, steps }: Assignment): Promise<string> {
   const lessons = lessonsOf(steps);
   const unsaved = unsavedIn(lessons);
   if (0 < unsaved.length) return fill(texts.saveBeforeHandIn, { names: unsaved.join(', ') });
-  if (!(await flush(lessons)) && !confirm(`${texts.tabIsSilent} ${texts.handInAnyway}`)) return '';
+  if (!(await flush(lessons)) && !(await ask(`${texts.tabIsSilent} ${texts.handInAnyway}`)))
+    return '';
   // On a new computer, the files may still be on their way.
   await fileSync.run();
   await flushTab();
   const { files, leftOut } = await collectFiles(lessons);
   if (
     0 < leftOut.length &&
-    !confirm(`${fill(texts.handInLeftOut, { names: namesOf(leftOut) })} ${texts.handInAnyway}`)
+    !(await ask(`${fill(texts.handInLeftOut, { names: namesOf(leftOut) })} ${texts.handInAnyway}`))
   )
     return '';
   if (!(await confirmFiles(files))) return '';
@@ -125,12 +127,12 @@ export function AssignmentCard({ assignment }: { readonly assignment: Assignment
   const send = async () => {
     const context = { texts, nowMs: membership.nowMs.value, titleOf: stepTitle };
     const question = questionBeforeSubmitting(assignment, grade, context);
-    if (question !== '' && !confirm(question)) return;
+    if (question !== '' && !(await ask(question))) return;
     setNews(texts.handingIn);
     setNews(await submit(assignment).catch(() => texts.unreadable));
   };
   const takeBack = async () => {
-    if (grade?.handIn && confirm(texts.withdrawSure))
+    if (grade?.handIn && (await ask(texts.withdrawSure, texts.withdraw)))
       setNews(await withdraw(assignment.id, grade.handIn.id));
   };
   return (

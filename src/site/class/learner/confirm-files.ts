@@ -1,4 +1,5 @@
 import type { SubmittedFiles } from '../../../class/work/work-schemas.ts';
+import { ask } from '../../frame/ask.ts';
 import { texts } from './texts.ts';
 
 const errorsMax = 5;
@@ -12,6 +13,7 @@ export async function confirmFiles(files: SubmittedFiles): Promise<boolean> {
   );
   const list = errors.slice(0, errorsMax).map((error) => `– ${error}`);
   return (
-    list.length === 0 || confirm([texts.syntaxErrors, ...list, '', texts.handInAnyway].join('\n'))
+    list.length === 0 ||
+    (await ask([texts.syntaxErrors, ...list, '', texts.handInAnyway].join('\n')))
   );
 }

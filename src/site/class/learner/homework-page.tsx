@@ -1,6 +1,7 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { download } from '../../islands/download.ts';
 import { listOf } from '../../work/file-list.ts';
 import { flush } from '../../work/flush.ts';
@@ -37,7 +38,8 @@ async function readBegun(): Promise<readonly Begun[]> {
 async function save(field: Fields): Promise<string> {
   // The learner may have gone on in another tab.
   const lessons = assignable.map(({ id }) => id).filter((id) => field(id) === 'on');
-  if (!(await flush(lessons)) && !confirm(`${texts.tabIsSilent} ${texts.handInAnyway}`)) return '';
+  if (!(await flush(lessons)) && !(await ask(`${texts.tabIsSilent} ${texts.handInAnyway}`)))
+    return '';
   const chosen = (await readBegun()).filter(({ id }) => field(id) === 'on');
   if (chosen.length === 0) return texts.chooseLesson;
   const unsaved = unsavedIn(chosen.map(({ id }) => id));

@@ -6,6 +6,7 @@ import type { ServerMessage } from '../../../class/messages/server-messages.ts';
 import { nameKey } from '../../../class/people/display-name.ts';
 import { isPersonalCode } from '../../../class/people/join-code.ts';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { siteAddress, siteUrl } from '../../site-url.ts';
 import { ClassConnection } from '../class-connection.ts';
@@ -40,7 +41,7 @@ function enter(first: EntryMessage): void {
     entry: () => entry,
     onMessage(message) {
       if (message.type === 'waiting') entry = { type: 'resume', token: message.token };
-      if (message.type === 'joined') settle(message, first.type === 'join');
+      if (message.type === 'joined') void settle(message, first.type === 'join');
       else onMessage(message);
     },
     onLost() {
@@ -79,7 +80,10 @@ function onMessage(message: ServerMessage): void {
 }
 
 /** Makes the class the active one, unless that would mix the work of two people. */
-function settle(joined: Extract<ServerMessage, { readonly type: 'joined' }>, isNew: boolean): void {
+async function settle(
+  joined: Extract<ServerMessage, { readonly type: 'joined' }>,
+  isNew: boolean,
+): Promise<void> {
   const backOut = (reason: string): void => {
     // Joining by name has created a learner. Without a stored token, no browser could use it.
     if (isNew && readClassToken() !== joined.token) connection?.send({ type: 'leave' });
@@ -100,7 +104,7 @@ function settle(joined: Extract<ServerMessage, { readonly type: 'joined' }>, isN
   } else if (
     known === undefined &&
     other !== undefined &&
-    !confirm(fill(texts.samePerson, other))
+    !(await ask(fill(texts.samePerson, other)))
   ) {
     backOut('');
   } else {
@@ -115,7 +119,7 @@ function LeftWork(): VNode | null {
   const name = readClassItem('left-by');
   if (name === undefined) return null;
   const erase = async () => {
-    if (!confirm(fill(texts.deleteLeftSure, { name }))) return;
+    if (!(await ask(fill(texts.deleteLeftSure, { name }), texts.deleteLeft))) return;
     await (await import('../../work/stored-work.ts')).deleteAllWork();
     reopen();
   };

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { sharedPrefix } from '../../../class/cluster/cluster-user.ts';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { siteUrl } from '../../site-url.ts';
 import { Button, type Fields, submitted } from '../shared-views.tsx';
@@ -46,7 +47,8 @@ export function QuestionCard(): VNode {
 
 export function AccountCard(): VNode {
   const me = membership.me.value;
-  const leave = () => confirm(texts.leaveSure) && membership.connection.send({ type: 'leave' });
+  const leave = async () =>
+    (await ask(texts.leaveSure, texts.leave)) && membership.connection.send({ type: 'leave' });
   return (
     <section>
       <strong>{membership.trouble.value || me?.name}</strong>

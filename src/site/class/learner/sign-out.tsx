@@ -2,6 +2,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { download } from '../../islands/download.ts';
 import { siteUrl } from '../../site-url.ts';
@@ -35,7 +36,12 @@ export function SignOut({
     const isWhole = await flush();
     await fileSync.run();
     const loss = `${isWhole ? '' : texts.tabIsSilent} ${lossOf(await read())}`.trim();
-    if (isDeleting && loss !== '' && !confirm(`${loss} ${texts.deleteSure}`)) return;
+    if (
+      isDeleting &&
+      loss !== '' &&
+      !(await ask(`${loss} ${texts.deleteSure}`, texts.signOutAndDelete))
+    )
+      return;
     setNews(texts.signingOut);
     await endMembership(isDeleting).then(onDone, () => setNews(texts.notDeleted));
   };

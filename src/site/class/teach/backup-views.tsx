@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { backupBytesMax } from '../../../class/work/work-limits.ts';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { download } from '../../islands/download.ts';
 import { FileField } from '../shared-views.tsx';
 import { safeName } from '../work/file-names.ts';
@@ -41,11 +42,11 @@ async function check(file: File): Promise<Checked> {
 }
 
 /** Returns the request, or '' if the owner takes it back. */
-function restore({ text, title }: Checked): '' | (() => Promise<string>) {
+async function restore({ text, title }: Checked): Promise<'' | (() => Promise<string>)> {
   const isHere = Object.values(owning.classes.value).some(
     (each) => each.title === title && 0 < each.learnerCount && !each.isArchived,
   );
-  if (isHere && !confirm(texts.restoreAgainSure)) return '';
+  if (isHere && !(await ask(texts.restoreAgainSure, texts.restoreAsNew))) return '';
   const copy = fill(texts.restoredTitle, {
     title: title.slice(0, 50),
     day: new Date().toLocaleDateString('sv'),

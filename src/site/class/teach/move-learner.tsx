@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import type { Fields } from '../shared-views.tsx';
 import { owning, titleOf } from './owning.ts';
 import { RequestForm } from './requests.tsx';
@@ -17,8 +18,8 @@ export function MoveLearner({
 }): VNode | null {
   useEffect(() => owning.follow(1), []);
   if (owning.others.length === 0) return null;
-  const read = (field: Fields) => {
-    if (!confirm(fill(texts.moveSure, { name }))) return '';
+  const read = async (field: Fields) => {
+    if (!(await ask(fill(texts.moveSure, { name }), texts.move))) return '';
     return async () => {
       const cause = await owning.move(learner, Number(field('room')));
       if (cause !== '') await teaching.request({ type: 'restore', learner });

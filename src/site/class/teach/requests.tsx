@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { InstructorMessage } from '../../../class/messages/client-messages.ts';
+import { ask } from '../../frame/ask.ts';
 import { type Fields, submitted } from '../shared-views.tsx';
 import { teaching } from './teaching.ts';
 import { texts } from './texts.ts';
@@ -26,7 +27,7 @@ interface ActionProps {
 export function Action({ label, message, sure, disabled }: ActionProps): VNode {
   const [isBusy, setBusy] = useState(false);
   const run = async () => {
-    if (isBusy || (sure !== undefined && !confirm(sure))) return;
+    if (isBusy || (sure !== undefined && !(await ask(sure, label)))) return;
     setBusy(true);
     teaching.notice.value = await perform(message);
     setBusy(false);
@@ -53,7 +54,7 @@ interface FormProps {
   readonly actions?: ComponentChildren;
   readonly children?: ComponentChildren;
   /** Returns the request, or says what is wrong with the input. */
-  read(field: Fields): Work | string;
+  read(field: Fields): Work | string | Promise<Work | string>;
 }
 
 /** A form that reports success only after the server has stored the change. It always keeps its input. */
@@ -67,7 +68,7 @@ export function RequestForm({
   const [news, setNews] = useState('');
   const send = async (field: Fields) => {
     if (news === texts.wait) return;
-    const message = read(field);
+    const message = await read(field);
     if (typeof message === 'string') return setNews(message);
     setNews(texts.wait);
     setNews((await perform(message)) || done);

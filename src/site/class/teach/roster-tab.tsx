@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { ClassOverview } from '../../../class/messages/server-messages.ts';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { siteAddress } from '../../site-url.ts';
 import { Button } from '../shared-views.tsx';
 import { downloadSheet } from './download-sheet.ts';
@@ -183,8 +184,8 @@ function PersonPanel({
       </RequestForm>
       <RequestForm
         label={texts.merge}
-        read={(field) =>
-          confirm(fill(texts.mergeSure, { name }))
+        read={async (field) =>
+          (await ask(fill(texts.mergeSure, { name }), texts.merge))
             ? { type: 'merge', learner, into: field('into') }
             : ''
         }

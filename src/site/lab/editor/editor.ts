@@ -169,7 +169,7 @@ export class Editor implements StepsEditor {
     if (isForced) {
       this.#context.drafts.drop(id);
       workbench.remove(id);
-    } else workbench.close(id);
+    } else void workbench.close(id);
     if (!this.#files.has(id)) terminals.shown?.focus();
   }
 

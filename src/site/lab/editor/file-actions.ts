@@ -1,5 +1,6 @@
 import { baseName, directoryName } from '../../../base/paths.ts';
 import { fill } from '../../../ui/translate.ts';
+import { answers, ask } from '../../frame/ask.ts';
 import { download } from '../../islands/download.ts';
 import { execIn } from '../exec.ts';
 import type { EditorContext, FilePlace } from './editor-context.ts';
@@ -43,7 +44,7 @@ export class FileActions {
   async remove(entry: Entry): Promise<void> {
     const { words, filesIn, close } = this.#context;
     const question = entry.isFolder ? words.deleteFolderConfirm : words.deleteFileConfirm;
-    if (!confirm(fill(question, { name: baseName(entry.path) }))) return;
+    if (!(await ask(fill(question, { name: baseName(entry.path) }), words.delete))) return;
     await this.#run('rm -r -- "$FROM"', entry);
     for (const file of filesIn(entry)) close(file, true);
   }
@@ -60,7 +61,10 @@ export class FileActions {
     }
     for (const upload of uploads) {
       const { name } = upload;
-      if ((await this.#has(folder, name)) && !confirm(fill(words.replaceConfirm, { name })))
+      if (
+        (await this.#has(folder, name)) &&
+        !(await ask(fill(words.replaceConfirm, { name }), answers.replace))
+      )
         continue;
       const bytes = new Uint8Array(await upload.arrayBuffer());
       await sandbox().files.write(folder.machine, `${folder.path}/${name}`, bytes);

@@ -2,10 +2,12 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { isJava } from '../../../base/is-java.ts';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
+import { answers, ask } from '../../frame/ask.ts';
 import { download } from '../../islands/download.ts';
 import { Embedded } from '../../islands/embedded.tsx';
-import { Button, IconButton, useRepeat } from '../controls.tsx';
+import { useRepeat } from '../controls.tsx';
 import { MoreMenu } from '../more-menu.tsx';
 import type { Pane } from '../panes/pane.ts';
 import { viewPane } from '../panes/view-pane.tsx';
@@ -27,8 +29,9 @@ export function filePane(file: OpenFile, context: EditorContext, dispose: () => 
     title: name,
     machine: lesson.lab.machines.length === 1 ? undefined : machine,
     isUnsaved,
-    mayClose() {
-      if (editor.isDirty && !confirm(fill(text.dropUnsaved, { name }))) return false;
+    async mayClose() {
+      if (editor.isDirty && !(await ask(fill(text.dropUnsaved, { name }), answers.discard)))
+        return false;
       context.drafts.drop(id);
       return true;
     },

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { baseName } from '../../../base/paths.ts';
 import { homeFolder } from '../../../lab/runtime/lab-paths.ts';
-import { Button, IconButton } from '../controls.tsx';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import type { Pane } from '../panes/pane.ts';
 import { viewPane } from '../panes/view-pane.tsx';
 import type { EditorContext } from './editor-context.ts';

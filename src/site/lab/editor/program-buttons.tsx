@@ -1,8 +1,10 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { fill } from '../../../ui/translate.ts';
-import { Button, Icon, IconButton, useRepeat } from '../controls.tsx';
+import { useRepeat } from '../controls.tsx';
 import { originalText } from '../steps/lesson-programs.ts';
 import type { EditorContext } from './editor-context.ts';
 import type { OpenFile } from './open-file.ts';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import { Button } from '../controls.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 
 export interface NoteAction {
   readonly label: string;

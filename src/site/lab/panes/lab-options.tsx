@@ -1,8 +1,10 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import type { LessonTexts } from '../../i18n/en/lesson.ts';
-import { Button, Select } from '../controls.tsx';
+import { SelectField } from '../controls.tsx';
 import type { RunningLab } from '../running-lab.ts';
 import { chooseRuntime, hasRuntimeChoice, type Runtime } from '../runtime-choice.ts';
 import { readFlag, storeFlag } from '../stored-flag.ts';
@@ -25,16 +27,15 @@ export function LabOptions(props: OptionsProps): VNode {
     close();
     app.openBridge();
   };
-  const reset = () => {
-    if (!confirm(text.resetConfirm)) return;
+  const reset = async () => {
     close();
-    void app.reset();
+    if (await ask(text.resetConfirm, text.reset)) void app.reset();
   };
   return (
     <div class="options">
       <RuntimeOptions {...props} />
       <fieldset>
-        <Select
+        <SelectField
           label={text.terminalFontSize}
           values={fontSizes.map(String)}
           value={String(fontSize.value)}

@@ -1,11 +1,13 @@
 import { render, type VNode } from 'preact';
 import { drawingKinds, drawingOfPane, panels, topicOfPane } from '../../../course/model/panes.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { workbenchTexts } from '../../i18n/workbench-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
-import { Button, Field } from '../controls.tsx';
+import { Field } from '../controls.tsx';
 import { titleOf } from '../panels/open-panel.ts';
 import type { RunningLab } from '../running-lab.ts';
 import type { Direction } from './dock.tsx';
@@ -76,13 +78,14 @@ function AddPane({ panes, context, text, close, onFailure }: MenuProps): VNode {
       <form onSubmit={drawTopic}>
         <Field label={text.drawingKind}>
           {(id) => (
-            <select id={id} name="kind">
-              {(['topic', ...drawingKinds] as const).map((kind) => (
-                <option key={kind} value={kind}>
-                  {text[`${kind}Drawing`]}
-                </option>
-              ))}
-            </select>
+            <Select
+              id={id}
+              name="kind"
+              options={(['topic', ...drawingKinds] as const).map((kind) => [
+                kind,
+                text[`${kind}Drawing`],
+              ])}
+            />
           )}
         </Field>
         <Field label={text.topicName}>
@@ -130,7 +133,10 @@ function Arrange({ panes: { workbench }, text, close }: MenuProps): VNode {
           </Button>
         ))}
       </div>
-      <Button isEnabled={pane?.isPermanent !== true} onClick={andClose(() => workbench.close(id))}>
+      <Button
+        isEnabled={pane?.isPermanent !== true}
+        onClick={andClose(() => void workbench.close(id))}
+      >
         {fill(text.closePane, { name: pane?.title ?? '' })}
       </Button>
       <Button onClick={andClose(() => workbench.resetLayout())}>{text.resetLayout}</Button>

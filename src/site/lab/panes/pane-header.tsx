@@ -1,8 +1,10 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { IconButton } from '../../../ui/controls/button.tsx';
+import { Icon } from '../../../ui/controls/icon.tsx';
 import { fill } from '../../../ui/translate.ts';
 import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
-import { Icon, IconButton, MachineName } from '../controls.tsx';
+import { MachineName } from '../controls.tsx';
 import type { Pane } from './pane.ts';
 
 interface TabProps {

@@ -34,7 +34,7 @@ function tabAction(event: KeyboardEvent, workbench: Workbench): (() => void) | u
   const tab = target instanceof Element && target.matches('.dv-tab') ? target : undefined;
   const pane = tab?.querySelector<HTMLElement>('[data-pane-tab]')?.dataset['paneTab'];
   if (pane === undefined) return undefined;
-  if (key === 'Delete' || key === 'Backspace') return () => workbench.close(pane);
+  if (key === 'Delete' || key === 'Backspace') return () => void workbench.close(pane);
   const direction = directions[key];
   if (direction === undefined || !shiftKey) return undefined;
   const { dock } = workbench;

@@ -15,7 +15,7 @@ export interface Pane {
   /** True for a pane that the learner cannot close. */
   readonly isPermanent?: boolean;
   /** May ask the learner. */
-  mayClose?(): boolean;
+  mayClose?(): Promise<boolean>;
   /** A pane that is out of sight sends no requests and draws nothing. */
   setSeen?(isSeen: boolean): void;
   focus?(): void;

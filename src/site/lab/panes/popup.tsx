@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Icon, type IconName } from '../controls.tsx';
+import { Icon } from '../../../ui/controls/icon.tsx';
+import type { IconName } from '../../../ui/controls/icon-paths.ts';
 
 interface PopupProps {
   readonly icon: IconName;

@@ -40,7 +40,7 @@ export class Workbench {
       element,
       text,
       panes: this.#panes,
-      onClose: (pane) => this.close(pane),
+      onClose: (pane) => void this.close(pane),
       onRearranged: () => this.#saveLayout(this.dock.layout),
       onViewChanged: () => this.#tellSeen(),
       onRestored: () => {
@@ -168,9 +168,10 @@ export class Workbench {
   }
 
   /** Closes a pane for the learner. The focus goes to a pane that stays. */
-  close(id: string): void {
+  async close(id: string): Promise<void> {
     const pane = this.pane(id);
-    if (pane === undefined || pane.isPermanent || pane.mayClose?.() === false) return;
+    if (pane === undefined || pane.isPermanent) return;
+    if (pane.mayClose !== undefined && !(await pane.mayClose())) return;
     this.remove(id);
     this.dock.focusTab(this.dock.active.value ?? '');
   }

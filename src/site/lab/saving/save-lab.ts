@@ -1,6 +1,7 @@
 import { scratchPrefix } from '../../../course/model/perf/charted-run.ts';
 import type { Sandbox, SavingState } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
+import { ask } from '../../frame/ask.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import { lang } from '../../i18n/page-language.ts';
@@ -147,14 +148,14 @@ export class LabSaving implements HeldLab {
       useSlot(own);
       await Promise.all([sandbox.saveNow(own), keeper()?.moveTo(own)]);
     };
-    const takeBack = () =>
-      confirm(words.takeBackSure) ? this.#takeOver(taken) : this.#sayTakenOver(sandbox);
+    const takeBack = async () =>
+      (await ask(words.takeBackSure)) ? this.#takeOver(taken) : this.#sayTakenOver(sandbox);
     const actions = [
       {
         label: words.saveSeparately,
         run: () => void saveSeparately().catch((error) => notes.showFailure(error)),
       },
-      { label: words.takeBack, run: takeBack },
+      { label: words.takeBack, run: () => void takeBack() },
     ];
     this.#withdrawFailure = notes.show({ text: words.takenOver, actions, isFailure: true });
   }
@@ -202,8 +203,13 @@ export class LabSaving implements HeldLab {
     if (link.target !== '' || link.hasAttribute('download')) return;
     if (link.origin !== location.origin || link.pathname === location.pathname) return;
     event.preventDefault();
-    if (link.hreflang !== '' && this.#runsPrograms && !confirm(words.switchEndsPrograms)) return;
+    void this.#leaveBy(link);
+  }
+
+  async #leaveBy(link: HTMLAnchorElement): Promise<void> {
+    if (link.hreflang !== '' && this.#runsPrograms && !(await ask(words.switchEndsPrograms)))
+      return;
     const deadline = new Promise((resolve) => setTimeout(resolve, leaveDeadlineMs));
-    void Promise.race([flushTab(), deadline]).finally(() => location.assign(link.href));
+    await Promise.race([flushTab(), deadline]).finally(() => location.assign(link.href));
   }
 }

@@ -1,7 +1,7 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { Button } from '../../../ui/controls/button.tsx';
 import type { LessonTexts } from '../../i18n/en/lesson.ts';
-import { Button } from '../controls.tsx';
 
 /** The terminal in front, as far as the row of keys needs it. */
 export interface KeyTarget {

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
-import { Button, IconButton } from '../controls.tsx';
 import type { TerminalView } from './terminal-view.ts';
 
 interface ToolsProps {

@@ -6,6 +6,7 @@ import { assignmentStepsMax } from '../../../../class/work/work-limits.ts';
 import type { Assignment, MarksChoice } from '../../../../class/work/work-schemas.ts';
 import { checksumOf } from '../../../../course/model/checksum.ts';
 import { fill } from '../../../../ui/translate.ts';
+import { ask } from '../../../frame/ask.ts';
 import { newMessageId } from '../../class-connection.ts';
 import { assignable, titleOfStep } from '../../lesson-index.ts';
 import { type Fields, timeText } from '../../shared-views.tsx';
@@ -43,20 +44,21 @@ export function AssignmentForm({ assignment, onSaved }: FormProps): VNode {
   // A colleague may save another version while the form is open.
   const [shown] = useState(assignment);
   const base = assignment && checksumOf(assignment);
-  const isSure = (dueAtMs: number | null) => {
+  const isSure = async (dueAtMs: number | null) => {
     const isPast = dueAtMs !== null && dueAtMs < Date.now() && dueAtMs !== assignment?.dueAtMs;
-    if (isPast && !confirm(fill(texts.pastDueSure, { time: timeText(dueAtMs) }))) return false;
+    if (isPast && !(await ask(fill(texts.pastDueSure, { time: timeText(dueAtMs) }), texts.save)))
+      return false;
     const isStale = shown !== undefined && checksumOf(shown) !== base;
-    return !isStale || confirm(texts.overwriteAssignmentSure);
+    return !isStale || (await ask(texts.overwriteAssignmentSure, texts.save));
   };
-  const read = (field: Fields) => {
+  const read = async (field: Fields) => {
     const steps = [...chosen].sort((a, b) => allSteps.indexOf(a) - allSteps.indexOf(b));
     if (steps.length === 0 || assignmentStepsMax < steps.length)
       return fill(texts.stepCount, { max: assignmentStepsMax });
     const { dueAtMs, closesAtMs, latePercent } = readFields(field);
     if (closesAtMs && dueAtMs && closesAtMs < dueAtMs) return texts.closesTooEarly;
     if (latePercent && dueAtMs === null) return texts.penaltyNeedsDue;
-    if (!isSure(dueAtMs)) return '';
+    if (!(await isSure(dueAtMs))) return '';
     return async () => {
       const marks = (field('marks') || 'keep') as MarksChoice;
       await teaching.ask({

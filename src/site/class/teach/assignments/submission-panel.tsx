@@ -5,6 +5,7 @@ import { failuresOf } from '../../../../class/grades/grade-words.ts';
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
 import { commentLengthMax } from '../../../../class/work/work-limits.ts';
 import { fill } from '../../../../ui/translate.ts';
+import { ask } from '../../../frame/ask.ts';
 import { GradeAccount } from '../../grade-account.tsx';
 import { titleOfStep } from '../../lesson-index.ts';
 import { type Fields, timeText } from '../../shared-views.tsx';
@@ -112,10 +113,13 @@ function GradeForm({ assignment, learner }: WorkProps): VNode {
   }: {
     currentTarget: { name: string; value: string };
   }) => drafts.set(key, { ...drafts.get(key), [name]: value });
-  const read = (field: Fields) => {
+  const read = async (field: Fields) => {
     const given = field('points') === '' ? null : Number(field('points'));
     const max = assignment.points;
-    if (max < (given ?? 0) && !confirm(fill(texts.morePointsSure, { points: given, max })))
+    if (
+      max < (given ?? 0) &&
+      !(await ask(fill(texts.morePointsSure, { points: given, max }), texts.save))
+    )
       return '';
     return async () => {
       const ids = { learner: learner.id, assignment: assignment.id };

@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/en/panel.ts';
-import { Button, Field, Select } from '../../controls.tsx';
+import { Field, SelectField } from '../../controls.tsx';
 import type { MachineActions } from './machine-actions.ts';
 
 interface FormProps {
@@ -31,9 +32,9 @@ export function NetworkForm({ machines, text, actions }: FormProps): VNode {
     <details class="network-form">
       <summary>{text.network}</summary>
       <div class="form-line">
-        <Select label={text.from} values={machines} value={from} onChange={setFrom} />
-        <Select label={text.to} values={others} value={to} onChange={setTo} />
-        <Select
+        <SelectField label={text.from} values={machines} value={from} onChange={setFrom} />
+        <SelectField label={text.to} values={others} value={to} onChange={setTo} />
+        <SelectField
           label={text.direction}
           values={Object.keys(directions)}
           names={directions}

@@ -6,9 +6,10 @@ import {
   type PartitionView,
   partitionRowsMax,
 } from '../../../../efak/cluster/cluster-report.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/en/panel.ts';
-import { Button, SearchField } from '../../controls.tsx';
+import { SearchField } from '../../controls.tsx';
 import { alertCell, DataTable, longNameCell, type Row } from '../data-table.tsx';
 
 interface ListProps {

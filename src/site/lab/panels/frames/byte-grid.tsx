@@ -1,9 +1,9 @@
 import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { toHex } from '../../../../base/hex.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/en/panel.ts';
-import { Button } from '../../controls.tsx';
 
 export interface ByteRange {
   readonly start: number;

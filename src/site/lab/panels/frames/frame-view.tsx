@@ -5,10 +5,10 @@ import type {
   ExchangeDetail,
   FrameDetail,
 } from '../../../../lab/runtime/inspector/inspector-calls.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import { copyText } from '../../../islands/copy-text.ts';
-import { Button } from '../../controls.tsx';
 import { ByteGrid } from './byte-grid.tsx';
 import { bytesOfField, FieldList, fieldAt } from './field-list.tsx';
 

@@ -10,7 +10,8 @@ import type {
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import '../../../styles/panels.css';
-import { Button, SearchField, Select } from '../../controls.tsx';
+import { Button } from '../../../../ui/controls/button.tsx';
+import { SearchField, SelectField } from '../../controls.tsx';
 import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';
 import type { PanelContext } from '../panel-context.ts';
@@ -106,14 +107,14 @@ function Filters({ inspection, list, text }: Frames): VNode {
   const { apis = [], otherApis = [], processes = [] } = list.value ?? {};
   return (
     <div class="form-line">
-      <Select
+      <SelectField
         label={text.filterApi}
         values={[...new Set(['', ...apis, ...otherApis, filter.api])]}
         names={{ '': text.allApis }}
         value={filter.api}
         onChange={(api) => change({ api })}
       />
-      <Select
+      <SelectField
         label={text.filterProcess}
         values={[...new Set(['', ...processes, filter.process])]}
         names={{ '': text.allProcesses }}

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { parsePastedRuns, pastedLengthMax } from '../../../../course/model/perf/pasted-runs.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import { runsMax } from '../../../islands/run-store.ts';
-import { Button } from '../../controls.tsx';
 import { formatNumber, text } from './format.ts';
 import type { RunList } from './run-list.ts';
 

@@ -2,9 +2,10 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { runsToSpreadsheet } from '../../../../course/model/perf/runs-csv.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
+import { ask } from '../../../frame/ask.ts';
 import { download } from '../../../islands/download.ts';
-import { Button } from '../../controls.tsx';
 import { MoreMenu } from '../../more-menu.tsx';
 import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';
@@ -78,7 +79,7 @@ function Actions({ runs, finder, view }: Performance): VNode {
         </Button>
         <Button
           isEnabled={isEnabled}
-          onClick={() => confirm(text.clearConfirm) && runs.remove(all)}
+          onClick={async () => (await ask(text.clearConfirm, text.clear)) && runs.remove(all)}
         >
           {text.clear}
         </Button>

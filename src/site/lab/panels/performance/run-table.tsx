@@ -8,8 +8,8 @@ import {
 } from '../../../../course/model/perf/compare-runs.ts';
 import { perfSettings } from '../../../../course/model/perf-settings.ts';
 import { ignoresProperty } from '../../../../lab/runtime/ignored-properties.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
-import { Button } from '../../controls.tsx';
 import { formatNumber, formatShare, text } from './format.ts';
 import { idOf, type ListedRun, type RunList } from './run-list.ts';
 

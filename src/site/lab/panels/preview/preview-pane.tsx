@@ -1,7 +1,7 @@
 import { render } from 'preact';
 import type { LessonTexts } from '../../../i18n/en/lesson.ts';
 import '../../../styles/panels.css';
-import { Button } from '../../controls.tsx';
+import { Button } from '../../../../ui/controls/button.tsx';
 import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';
 import type { PanelContext } from '../panel-context.ts';

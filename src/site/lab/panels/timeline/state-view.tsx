@@ -4,6 +4,7 @@ import type { TimelineSubject } from '../../../../course/model/panes.ts';
 import type { Fact } from '../../../../lab/runtime/timeline/arrow.ts';
 import type { PastState } from '../../../../lab/runtime/timeline/past-state.ts';
 import type { Step } from '../../../../lab/runtime/timeline/steps.ts';
+import { Select } from '../../../../ui/controls/select.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import type { DrawingTexts } from '../../../i18n/en/drawing.ts';
 import type { TimelineTexts } from '../../../i18n/en/timeline.ts';
@@ -48,17 +49,12 @@ export function StateView({ states, steps, at, subject, text, drawingText }: Pro
   return (
     <>
       {1 < states.length && (
-        <select
+        <Select
           aria-label={text.state}
+          options={states.map(titleOf).map((each) => [each, each])}
           value={title}
-          onChange={({ currentTarget }) => setPicked(currentTarget.value)}
-        >
-          {states.map(titleOf).map((each) => (
-            <option key={each} value={each}>
-              {each}
-            </option>
-          ))}
-        </select>
+          onChange={setPicked}
+        />
       )}
       <DrawingView
         title={title}

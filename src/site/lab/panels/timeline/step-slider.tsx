@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
+import { IconButton } from '../../../../ui/controls/button.tsx';
 import type { TimelineTexts } from '../../../i18n/en/timeline.ts';
-import { IconButton } from '../../controls.tsx';
 
 interface Props {
   readonly at: number;

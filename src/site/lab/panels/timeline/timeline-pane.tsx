@@ -6,6 +6,7 @@ import type { ExchangeDetail } from '../../../../lab/runtime/inspector/inspector
 import type { Arrow } from '../../../../lab/runtime/timeline/arrow.ts';
 import { statesAt } from '../../../../lab/runtime/timeline/past-state.ts';
 import { type Step, stepsOf } from '../../../../lab/runtime/timeline/steps.ts';
+import { Select } from '../../../../ui/controls/select.tsx';
 import { textsIn } from '../../../i18n/course-texts.ts';
 import { drawingTexts } from '../../../i18n/drawing-texts.ts';
 import type { DrawingTexts } from '../../../i18n/en/drawing.ts';
@@ -13,7 +14,8 @@ import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import type { TimelineTexts } from '../../../i18n/en/timeline.ts';
 import { timelineTexts } from '../../../i18n/timeline-texts.ts';
 import '../../../styles/panels.css';
-import { Button, useRepeat } from '../../controls.tsx';
+import { Button } from '../../../../ui/controls/button.tsx';
+import { useRepeat } from '../../controls.tsx';
 import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';
 import { clockText } from '../duration.ts';
@@ -82,17 +84,12 @@ function Timeline(props: Props & { readonly isSeen: ReadonlySignal<boolean> }): 
   return (
     <div class="replay">
       <div class="replay-bar">
-        <select
+        <Select
           aria-label={text.subject}
+          options={timelineSubjects.map((each) => [each, text[each]])}
           value={subject}
-          onChange={({ currentTarget }) => setSubject(currentTarget.value as TimelineSubject)}
-        >
-          {timelineSubjects.map((each) => (
-            <option key={each} value={each}>
-              {text[each]}
-            </option>
-          ))}
-        </select>
+          onChange={(chosen) => setSubject(chosen as TimelineSubject)}
+        />
         <StepSlider
           {...shared}
           last={steps.length}

@@ -1,8 +1,9 @@
 import { Fragment, type VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { Button } from '../../../../ui/controls/button.tsx';
+import { Icon } from '../../../../ui/controls/icon.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/en/panel.ts';
-import { Button, Icon } from '../../controls.tsx';
 import type { PanelContext } from '../panel-context.ts';
 import { type Flow, flowOf } from './node-flow.ts';
 import { feeds, type Operator, operatorsOf, repartitionTopicsOf } from './operators.ts';
