@@ -108,6 +108,17 @@ test('a deletion is soft first, spares what others refer to, and frees no id', a
   expect(await restarted('POST /subjects/whole/versions', avro('int'))).toEqual({ id: 3 });
 });
 
+test('an older schema under another subject does not make the next new schema reuse an id', async () => {
+  const own = await registryOn('older');
+  const register = async (subject, type) =>
+    (await own(`POST /subjects/${subject}/versions`, avro(type))).id;
+  expect([await register('a', 'int'), await register('b', 'long')]).toEqual([1, 2]);
+  // Only the stored counter still knows the id 2.
+  await own('DELETE /subjects/b');
+  await own('DELETE /subjects/b?permanent=true');
+  expect([await register('c', 'int'), await register('d', 'string')]).toEqual([1, 3]);
+});
+
 test('two registries on one topic never assign an id twice', async () => {
   const both = [await registryOn('shared'), await registryOn('shared')];
   const registering = [0, 1, 2, 3].map(async (n) => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../base/host/virtual/seeded-random.ts';
 import { ClientError } from '../../client/connection/client-errors.ts';
 import { Producer } from '../../client/producer/producer.ts';
+import { topicByName } from '../../controller/image/metadata-image.ts';
 import { JobQueue, startShareCluster } from '../testing/share/share-cluster.ts';
 
 const oneAtATime = { 'share.acquire.mode': 'record_limit', 'max.poll.records': '1' };
@@ -18,6 +19,19 @@ test('an expired lock passes its record to another member, and the late acknowle
   held?.acknowledge('accept');
   await expect(cluster.run(slow.commit())).rejects.toMatchObject({ code: 'INVALID_RECORD_STATE' });
   expect(await queue.drain()).toBe('a#2');
+});
+
+test('an acknowledgement is confirmed only after it is stored', async () => {
+  const cluster = await startShareCluster({ nodes: 3 });
+  const queue = await new JobQueue(cluster).create();
+  await queue.send('a');
+  const consumer = queue.consumer();
+  const [record] = await cluster.run(consumer.poll(10_000));
+  // The state topic needs two replicas, and only the partition's leader is left.
+  const { leader } = topicByName(cluster.broker.quorum.metadata.image, 'jobs').partitions[0];
+  for (const { id } of cluster.nodes) if (id !== leader) await cluster.crash(id);
+  record.acknowledge('accept');
+  await expect(cluster.run(consumer.commit())).rejects.toBeInstanceOf(ClientError);
 });
 
 test('records near the delivery limit go out in the portions that Apache Kafka 4.4.0 uses', async () => {

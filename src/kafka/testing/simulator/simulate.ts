@@ -3,6 +3,7 @@ import {
   simulateCluster,
   simulateMigration,
   simulatePowerCuts,
+  simulateShareGroup,
   simulateTransactions,
   simulateZooKeeperMode,
 } from './cluster/simulate-cluster.ts';
@@ -24,6 +25,8 @@ export function simulate(
       return simulatePowerCuts(options);
     case 'transactions':
       return simulateTransactions(options);
+    case 'share':
+      return simulateShareGroup(options);
     case 'zookeeper':
       return simulateZooKeeperMode(options);
     case 'migration':

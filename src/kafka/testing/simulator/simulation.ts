@@ -2,7 +2,8 @@ import type { Finding } from './theorems/theorem.ts';
 
 /**
  * `power` is `cluster` with power failures in which partitions lose unflushed records.
- * `transactions` is `cluster` with transactional producers. `streams` kills instances of a Kafka
+ * `transactions` is `cluster` with transactional producers, and `share` with a share group.
+ * `streams` kills instances of a Kafka
  * Streams application. `compaction` is one log with its cleaner. `zookeeper` is `cluster` in
  * ZooKeeper mode, with faults of the ensemble too. `migration` moves such a cluster to KRaft.
  */
@@ -11,6 +12,7 @@ export const scenarios = [
   'cluster',
   'power',
   'transactions',
+  'share',
   'streams',
   'compaction',
   'zookeeper',

@@ -41,6 +41,25 @@ test('a file from another computer survives a page that is left right after it h
   expect(listOf((await readProgress(lesson)).files)).toEqual({ [`worker1${path}`]: 'new' });
 });
 
+test('a tab whose lab a later tab has taken stores nothing more', async () => {
+  const documentElement = { hasAttribute: () => true };
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { documentElement }));
+  const lesson = { id: '1/lease', contentHash: '' };
+  onTestFinished(() => forgetProgress(lesson.id).finally(vi.unstubAllGlobals));
+  const tabs = [];
+  for (const nowMs of [1_000, 2_000]) {
+    vi.spyOn(Date, 'now').mockReturnValue(nowMs);
+    const machine = bootFrom({ text: 'old' });
+    const saver = new FileSaver(machine, lesson, 'slot');
+    await saver.start();
+    tabs.push((text) => Object.assign(machine, { text }) && saver.flush());
+  }
+  const [saveInStale, saveInLater] = tabs;
+  await saveInLater('newer');
+  await saveInStale('stale');
+  expect(listOf((await readProgress(lesson)).files)).toEqual({ [`worker1${path}`]: 'newer' });
+});
+
 test('a file that is not UTF-8 is named as left out, and not stored with damaged text', async () => {
   const documentElement = { hasAttribute: () => true };
   vi.stubGlobal('document', Object.assign(new EventTarget(), { documentElement }));

@@ -4,6 +4,7 @@ import {
   simulateCluster,
   simulateMigration,
   simulatePowerCuts,
+  simulateShareGroup,
   simulateTransactions,
   simulateZooKeeperMode,
 } from './simulate-cluster.ts';
@@ -63,6 +64,13 @@ test.for([
     expect(result.counts['aborted']).toBeGreaterThan(0);
   },
 );
+
+test.for([0, 1])('a share group, seed %i: every theorem holds', async (seed) => {
+  const result = await simulateShareGroup({ seed, nodes: 3 });
+  expect(result.finding, report(result)).toBeUndefined();
+  expect(result.counts['confirmed']).toBeGreaterThan(50);
+  expect(result.counts['released']).toBeGreaterThan(0);
+});
 
 // In seed 718, a full disk refused the leader epochs, and the next start truncated committed records.
 test.for([0, 1, 718])('ZooKeeper mode, seed %i: every theorem holds', async (seed) => {

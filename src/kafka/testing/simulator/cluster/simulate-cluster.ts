@@ -12,6 +12,7 @@ import { EventuallyLive } from '../theorems/eventually-live.ts';
 import { ClusterNemesis } from './cluster-nemesis.ts';
 import { ClusterWorkload } from './cluster-workload.ts';
 import { type ClusterDefects, ClusterWorld, orders } from './cluster-world.ts';
+import { ShareWorkload } from './share-workload.ts';
 import { SimulatedEnsemble } from './simulated-ensemble.ts';
 import { SimulatedMigration } from './simulated-migration.ts';
 import { TransactionWorkload } from './transaction-workload.ts';
@@ -45,6 +46,11 @@ export async function simulateTransactions(
   return await simulateWorld('transactions', options, { traits: traitsOf(options.seed), defects });
 }
 
+/** The same with the members of a share group. */
+export async function simulateShareGroup(options: SimulationOptions): Promise<SimulationResult> {
+  return await simulateWorld('share', options, { traits: traitsOf(options.seed), defects: {} });
+}
+
 /** The same with brokers in ZooKeeper mode. */
 export async function simulateZooKeeperMode(options: SimulationOptions): Promise<SimulationResult> {
   const traits = { ...traitsOf(options.seed), usesZooKeeper: true };
@@ -64,12 +70,16 @@ async function simulateWorld(
   parts: { readonly traits: Traits; readonly defects: ClusterDefects },
 ): Promise<SimulationResult> {
   const world = new ClusterWorld({ ...options, ...parts });
-  const workload =
-    scenario === 'transactions' ? new TransactionWorkload(world) : new ClusterWorkload(world);
+  const workload = workloadOf(scenario, world);
   const run = new ClusterRun(world, workload, scenario === 'migration' ? options.seed : undefined);
   await run.play();
   const { finding, story } = world;
   return { ...options, scenario, finding, story: story.lines, counts: run.counts };
+}
+
+function workloadOf(scenario: Scenario, world: ClusterWorld): Workload {
+  if (scenario === 'share') return new ShareWorkload(world);
+  return scenario === 'transactions' ? new TransactionWorkload(world) : new ClusterWorkload(world);
 }
 
 class ClusterRun {

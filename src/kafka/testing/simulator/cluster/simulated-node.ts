@@ -210,6 +210,7 @@ export class SimulatedNode {
       'offsets.topic.replication.factor': '3',
       'transaction.state.log.num.partitions': '2',
       'transaction.state.log.replication.factor': '3',
+      'share.coordinator.state.topic.num.partitions': '2',
       'transaction.abort.timed.out.transaction.cleanup.interval.ms': '1000',
       'group.initial.rebalance.delay.ms': '0',
       'min.insync.replicas': '2',
