@@ -51,7 +51,7 @@ export class Editor implements StepsEditor {
       open: (place) => this.open(place.machine, place.path),
       saveAll: () => this.saveAll(),
       filesIn: (folder) => [...this.#files.values()].filter((file) => file.isIn(folder)),
-      close: (file, isForced) => this.#close(file, isForced),
+      close: (file, isForced) => void this.#close(file, isForced),
       toggleFiles: () => this.#toggleFiles(),
       useViKeys: (isOn) => this.#useViKeys(isOn),
     };
@@ -164,12 +164,12 @@ export class Editor implements StepsEditor {
   }
 
   /** Closes a file and gives the keyboard back to the terminal, as `:q` does. */
-  #close({ id }: Pick<OpenFile, 'id'>, isForced: boolean): void {
+  async #close({ id }: Pick<OpenFile, 'id'>, isForced: boolean): Promise<void> {
     const { workbench, terminals } = this.#options;
     if (isForced) {
       this.#context.drafts.drop(id);
       workbench.remove(id);
-    } else void workbench.close(id);
+    } else await workbench.close(id);
     if (!this.#files.has(id)) terminals.shown?.focus();
   }
 
