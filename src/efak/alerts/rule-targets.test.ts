@@ -88,7 +88,7 @@ test('a stuck group fires until it commits, and an offset beyond the end is flag
   await cluster.run(consumer.poll(20_000));
   await cluster.scheduler.advance(60_000);
   expect(await alertsOf(efak)).toEqual(['PROBLEM billing']);
-  expect(await efak.json('DELETE', `${groups}/billing/offsets/orders`)).toEqual({
+  expect(await efak.json('DELETE', `${groups}/billing/offsets/orders`)).toMatchObject({
     message: expect.stringContaining('Stop its consumers'),
   });
   await cluster.run(consumer.commit([{ topic: 'orders', partition: 0, offset: 99 }]));

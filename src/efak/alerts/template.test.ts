@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { serveHttp } from '../../base/http/http-server.ts';
 import { startTestCluster } from '../../kafka/testing/cluster.ts';
+import { messageOf } from '../errors/problem.ts';
 import { TestEfak } from '../testing/efak.ts';
 import { defaultTemplates, fillTemplate, placeholders, problemIn } from './template.ts';
 
@@ -33,9 +34,11 @@ test('every channel has a valid template, and a faulty one is explained', () => 
     undefined,
     undefined,
   ]);
-  expect(problemIn('{"text": {text}}')).toMatch(/^the template is not valid JSON: /);
-  expect(problemIn('{"text": "{txt}"}')).toMatch(/^there is no \{txt\}; use \{text\}, \{state\}/);
-  expect(problemIn(`"${'x'.repeat(4_000)}"`)).toMatch(/at most 4000/);
+  expect(messageOf(problemIn('{"text": {text}}'))).toMatch(/^the template is not valid JSON: /);
+  expect(messageOf(problemIn('{"text": "{txt}"}'))).toMatch(
+    /^there is no \{txt\}; use \{text\}, \{state\}/,
+  );
+  expect(messageOf(problemIn(`"${'x'.repeat(4_000)}"`))).toMatch(/at most 4000/);
 });
 
 test('a rule sends its own JSON, and a test message can try it before it is saved', async () => {

@@ -1,3 +1,4 @@
+import type { Problem } from '../errors/problem.ts';
 import type { ChannelKind } from './alert-rule.ts';
 
 /** The channels that take a POST request with JSON. */
@@ -32,9 +33,9 @@ function jsonOf(body: object): string {
 }
 
 /** Returns an error message with the correct form. Returns undefined for a valid template. */
-export function problemIn(template: string): string | undefined {
+export function problemIn(template: string): Problem | undefined {
   if (templateLengthMax < template.length) {
-    return `the template has ${template.length} characters; at most ${templateLengthMax} are allowed`;
+    return { code: 'templateTooLong', values: { count: template.length, max: templateLengthMax } };
   }
   let unknown: string | undefined;
   try {
@@ -43,11 +44,13 @@ export function problemIn(template: string): string | undefined {
       return '';
     });
   } catch (error) {
-    if (error instanceof SyntaxError) return `the template is not valid JSON: ${error.message}`;
+    if (error instanceof SyntaxError)
+      return { code: 'templateNotJson', values: { reason: error.message } };
     throw error;
   }
   const known = placeholders.map((name) => `{${name}}`).join(', ');
-  return unknown && `there is no {${unknown}}; use ${known}`;
+  if (!unknown) return undefined;
+  return { code: 'noSuchChoice', values: { name: `{${unknown}}`, choices: known } };
 }
 
 /** Returns the request body. Values cannot break the JSON, because they only replace text in it. */

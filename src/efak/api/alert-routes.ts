@@ -41,7 +41,7 @@ async function list({ user, services: { alerts } }: ApiCall): Promise<Response> 
 async function add(call: ApiCall): Promise<Response> {
   const { alerts } = call.services;
   const rule = ruleIn(await readFields(call.request), call);
-  if (rulesMax <= (await alerts.store.rules()).length) throw new ApiError(409, 'too many rules');
+  if (rulesMax <= (await alerts.store.rules()).length) throw new ApiError(409, 'tooManyRules');
   call.note(`${rule.kind} ${rule.target} ${rule.threshold}`);
   await call.beginChange();
   await alerts.store.add(rule);
@@ -57,8 +57,7 @@ async function change(call: ApiCall): Promise<Response> {
   await call.beginChange();
   const before = await ruleOf(call);
   const url = given.url === withoutSecrets(before.url) ? before.url : given.url;
-  if (url !== before.url && url.includes('***'))
-    throw new ApiError(422, 'type the whole address, because *** stands for its hidden parts');
+  if (url !== before.url && url.includes('***')) throw new ApiError(422, 'maskedAddress');
   const isSameChannel = given.channel === before.channel;
   const keptSecret = isSameChannel && url === before.url ? before.secret : '';
   await call.services.alerts.change(before, {
@@ -94,11 +93,11 @@ function ruleIn(
   const kind = ruleKinds.find((each) => each === fields['kind']);
   const channel = channelKinds.find((each) => each === (fields['channel'] || 'webhook'));
   if (kind === undefined || channel === undefined || !monitor.aliases.includes(cluster)) {
-    throw new ApiError(422, `expected a cluster, a kind (${ruleKinds.join(', ')}) and a channel`);
+    throw new ApiError(422, 'badRule', { kinds: ruleKinds.join(', ') });
   }
   const about = targetOf(kind);
-  if (about !== undefined && target === '') throw new ApiError(422, `expected a ${about}`);
-  if (255 < target.length) throw new ApiError(422, 'a name has at most 255 characters');
+  if (about !== undefined && target === '') throw new ApiError(422, `${about}Missing`);
+  if (255 < target.length) throw new ApiError(422, 'nameTooLong');
   checkAddress(channel, url);
   checkSecret(channel, secret);
   return {
@@ -112,21 +111,18 @@ function ruleIn(
 /** Throws ApiError unless alerts can be sent to this address. */
 function checkAddress(channel: ChannelKind, url: string): void {
   if (url === '') return;
-  if (1_000 < url.length) throw new ApiError(422, 'an address has at most 1,000 characters');
+  if (1_000 < url.length) throw new ApiError(422, 'addressTooLong');
   if (channel === 'email') {
     if (recipientsIn(url) !== undefined) return;
-    throw new ApiError(422, 'expected at most 10 e-mail addresses, with commas between them');
+    throw new ApiError(422, 'badRecipients');
   }
-  if (!/^https?:\/\/\S+$/.test(url) || !URL.canParse(url))
-    throw new ApiError(422, 'expected http(s)://…');
+  if (!/^https?:\/\/\S+$/.test(url) || !URL.canParse(url)) throw new ApiError(422, 'badUrl');
 }
 
 function checkSecret(channel: ChannelKind, secret: string): void {
   if (secret === '') return;
-  if (channels[channel].sign === undefined)
-    throw new ApiError(422, `${channel} has no signing secret`);
-  if (!/^[!-~]{1,200}$/.test(secret))
-    throw new ApiError(422, 'a secret has at most 200 ASCII characters');
+  if (channels[channel].sign === undefined) throw new ApiError(422, 'noSigning', { channel });
+  if (!/^[!-~]{1,200}$/.test(secret)) throw new ApiError(422, 'badSecret');
 }
 
 async function silence(call: ApiCall): Promise<Response> {
@@ -163,13 +159,13 @@ async function test(call: ApiCall): Promise<Response> {
 /** Returns the template in a form, or undefined. Throws ApiError if it is not valid. */
 function templateIn({ template }: Readonly<Record<string, string>>): string | undefined {
   const problem = template?.trim() ? problemIn(template) : undefined;
-  if (problem !== undefined) throw new ApiError(422, problem);
+  if (problem !== undefined) throw new ApiError(422, problem.code, problem.values);
   return template?.trim();
 }
 
 async function ruleOf(call: ApiCall): Promise<AlertRule> {
   const rule = (await call.services.alerts.store.rules()).find(({ id }) => id === idOf(call));
-  if (rule === undefined) throw new ApiError(404, 'this rule does not exist');
+  if (rule === undefined) throw new ApiError(404, 'noRule');
   return rule;
 }
 

@@ -87,13 +87,13 @@ function topics(call: ApiCall): Response {
 
 async function configs(call: ApiCall): Promise<Response> {
   const { nodeId, state } = brokerOf(call);
-  if (state !== 'active') throw new ApiError(422, `broker ${nodeId} is not active`);
+  if (state !== 'active') throw new ApiError(422, 'brokerNotActive', { broker: nodeId });
   return json(await brokerConfigs(adminOf(call), nodeId));
 }
 
 function brokerOf({ parameters: { alias = '', id }, services }: ApiCall) {
   const broker = services.monitor.latest(alias)?.brokers.find(({ nodeId }) => `${nodeId}` === id);
-  if (broker === undefined) throw new ApiError(404, `there is no broker ${id}`);
+  if (broker === undefined) throw new ApiError(404, 'noBroker', { broker: id });
   return broker;
 }
 
@@ -105,7 +105,7 @@ async function logDirs(call: ApiCall): Promise<Response> {
 /** Returns only the servers. Znodes would show hidden topics. */
 async function zookeeper({ parameters, services }: ApiCall): Promise<Response> {
   const reader = services.monitor.zookeeper(parameters['alias'] ?? '');
-  if (reader === undefined) throw new ApiError(404, 'this cluster does not use zk.list');
+  if (reader === undefined) throw new ApiError(404, 'noZooKeeper');
   return json(await reader.servers());
 }
 
@@ -115,6 +115,6 @@ function metrics({ parameters, services }: ApiCall): Response {
 
 async function history(call: ApiCall): Promise<Response> {
   const { kpi = '' } = call.parameters;
-  if (!isKpi(kpi)) throw new ApiError(404, `expected one of ${kpiIds.join(', ')}`);
+  if (!isKpi(kpi)) throw new ApiError(404, 'badChoice', { choices: kpiIds.join(', ') });
   return await historyOf(call, 'kpi', kpi);
 }

@@ -50,7 +50,7 @@ function live({
 }: ApiCall): Response {
   const alias = parameters['alias'] ?? '';
   const latest = monitor.latest(alias);
-  if (latest === undefined) throw new ApiError(404, `there is no cluster ${alias}`);
+  if (latest === undefined) throw new ApiError(404, 'noCluster', { cluster: alias });
   const withAlerts = (snapshot: ClusterSnapshot): LiveSnapshot => {
     const firing = alerts.firing(alias);
     return {

@@ -57,6 +57,6 @@ async function change(
 function connectOf({ parameters: { alias = '' }, services }: ApiCall): KafkaConnect {
   const connect = services.connects.get(alias);
   if (connect === undefined)
-    throw new ApiError(404, `set ${alias}.efak.connect.urls to see Kafka Connect`);
+    throw new ApiError(404, 'noConnect', { setting: `${alias}.efak.connect.urls` });
   return connect;
 }

@@ -10,8 +10,7 @@ import {
 import { isAtLeast } from '../access/roles.ts';
 import type { User } from '../access/user-store.ts';
 import { withoutSecrets } from '../config/without-secrets.ts';
-import { RestError } from '../rest/rest-client.ts';
-import { SqlError } from '../sql/sql-error.ts';
+import { EfakError } from '../errors/problem.ts';
 import { StoreError } from '../store/sql-database.ts';
 import { alertRoutes } from './alert-routes.ts';
 import { audited } from './audited-call.ts';
@@ -85,7 +84,7 @@ export function efakHandler(services: EfakServices): HttpHandler {
     if (context.req.path.startsWith('/api/')) return context.notFound();
     return page({ request: context.req.raw, services });
   });
-  app.notFound(() => json({ message: 'this page does not exist' }, 404));
+  app.notFound(() => refusal(new ApiError(404, 'noPage')));
   app.onError((error) => {
     throw error;
   });
@@ -98,7 +97,7 @@ export function efakHandler(services: EfakServices): HttpHandler {
     };
     const response = isOfThisSite(request)
       ? await app.fetch(request, caller)
-      : json({ message: 'requests from other sites cannot change anything here' }, 403);
+      : refusal(new ApiError(403, 'crossSite'));
     return withAllHeaders(response, [...response.headers, ...securityHeaders]);
   };
 }
@@ -114,38 +113,48 @@ function scraperOf(request: Request, { scrapeToken }: EfakServices): User | unde
     : undefined;
 }
 
-/** Errors of the caller and of the cluster become a message for the page. */
+/** Errors of the caller and of the cluster become a refusal with a message. */
 async function handle(route: Route, call: ApiCall): Promise<Response> {
-  const refuse = (message: string, status: number): Response => {
-    call.amend({ reason: withoutSecrets(message) });
-    return json({ message }, status);
-  };
   try {
     authorize(route, call);
     return await route.handle(call);
-  } catch (error) {
-    if (error instanceof ClientError || error instanceof SqlError || error instanceof RestError)
-      return refuse(error.message, 422);
-    if (error instanceof CorruptRecordError || error instanceof UnsupportedMessageFormatError)
-      return refuse(`a batch cannot be read: ${error.message}`, 422);
-    if (error instanceof StoreError) {
-      call.services.onStoreError(error);
-      const cause = call.user === undefined ? 'See its log.' : error.message;
-      return refuse(`EFAK cannot use its database. ${cause}`, 503);
-    }
-    if (!(error instanceof ApiError)) throw error;
-    const response = refuse(error.message, error.status);
-    return withAllHeaders(response, [...response.headers, ...Object.entries(error.headers)]);
+  } catch (thrown) {
+    if (thrown instanceof StoreError) call.services.onStoreError(thrown);
+    const error = withCode(thrown, call);
+    if (!(error instanceof EfakError || error instanceof ClientError)) throw error;
+    call.amend({ reason: withoutSecrets(error.message) });
+    return refusal(error);
   }
+}
+
+function withCode(error: unknown, { user }: ApiCall): unknown {
+  if (error instanceof CorruptRecordError || error instanceof UnsupportedMessageFormatError)
+    return new ApiError(422, 'unreadableBatch', { reason: error.message });
+  if (!(error instanceof StoreError)) return error;
+  return new ApiError(503, 'databaseFailed', {
+    cause: user === undefined ? { code: 'seeLog' } : error.message,
+  });
+}
+
+/** `message` is English. EFAK's own errors also have a `code` and its `values`, which the page translates. */
+function refusal(error: EfakError | ClientError): Response {
+  const problem = error instanceof EfakError ? error.problem : undefined;
+  const response = json(
+    { message: error.message, ...problem },
+    error instanceof ApiError ? error.status : 422,
+  );
+  if (problem?.code === 'tooManyAttempts')
+    response.headers.set('retry-after', `${problem.values?.['seconds']}`);
+  return response;
 }
 
 /** Throws ApiError unless the caller may use the route. */
 function authorize({ access, path }: Route, { user }: ApiCall): void {
   if (access === 'public') return;
-  if (user === undefined) throw new ApiError(401, 'log in first');
+  if (user === undefined) throw new ApiError(401, 'notLoggedIn');
   if (access === 'any-user') return;
-  if (user.mustChange) throw new ApiError(403, 'change the password first');
+  if (user.mustChange) throw new ApiError(403, 'mustChangePassword');
   if (!isAtLeast(user.role, access)) {
-    throw new ApiError(403, `${path} needs the role ${access}; yours is ${user.role}`);
+    throw new ApiError(403, 'needsRole', { action: path, needed: access, role: user.role });
   }
 }

@@ -66,7 +66,7 @@ function describe({ parameters, services: { monitor } }: ApiCall): Response {
   const collector = monitor.collector(alias);
   const sample = collector?.groups.find((each) => each.groupId === groupId);
   if (collector === undefined || sample === undefined) {
-    throw new ApiError(404, `${alias} has no group ${groupId} that EFAK may describe`);
+    throw new ApiError(404, 'noGroup', { cluster: alias, group: groupId });
   }
   const measured = new Map(
     collector
@@ -115,8 +115,8 @@ async function reset(call: ApiCall): Promise<Response> {
       ? await admin.planOffsets(group, topic, { ...resetIn(fields), partitions })
       : planIn(previewed);
   const missing = partitions?.find((each) => !plan.some(({ partition }) => partition === each));
-  if (missing !== undefined) throw new ApiError(404, `${topic} has no partition ${missing}`);
-  if (plan.length === 0) throw new ApiError(404, `there is no topic ${topic}`);
+  if (missing !== undefined) throw new ApiError(404, 'noPartition', { topic, partition: missing });
+  if (plan.length === 0) throw new ApiError(404, 'noTopic', { topic });
   if (isConfirmed) {
     const moves = plan.map(
       ({ partition, from, offset }) => `${partition}: ${from ?? '-'} → ${offset}`,
@@ -126,17 +126,14 @@ async function reset(call: ApiCall): Promise<Response> {
     if (await admin.hasMembers(group)) throw membersError(group);
   }
   const change = previewed && (await admin.changeSince(group, topic, plan, partitions));
-  if (change) throw new ApiError(409, `nothing was reset, because ${change}. Preview it again`);
+  if (change) throw new ApiError(409, 'notReset', { cause: change });
   if (!isConfirmed) return json(plan);
   await withoutMembers(group, admin.commitOffsets(group, plan));
   return json(plan.map(({ note: _note, ...committed }) => committed));
 }
 
 function membersError(group: string): ApiError {
-  return new ApiError(
-    422,
-    `nothing was changed, because ${group} has members. Stop its consumers first`,
-  );
+  return new ApiError(422, 'groupHasMembers', { group });
 }
 
 /** Awaits a change that Kafka refuses while the group has members, and explains that refusal. */
@@ -162,7 +159,7 @@ function partitionsIn(text = ''): readonly number[] | undefined {
     .replace(/^\[(.*)\]$/, '$1')
     .split(/\s*[,，]\s*|\s+/);
   if (list.every((each) => /^\d{1,9}$/.test(each))) return list.map(Number);
-  throw new ApiError(422, 'expected partitions such as 0, 2');
+  throw new ApiError(422, 'badPartitions');
 }
 
 function planIn(text: string): readonly PlannedOffset[] {
@@ -170,7 +167,7 @@ function planIn(text: string): readonly PlannedOffset[] {
   const isPlanned = (each: Partial<PlannedOffset> | null): each is PlannedOffset =>
     typeof each?.topic === 'string' && [each.partition, each.offset].every(Number.isSafeInteger);
   if (!Array.isArray(plan) || plan.length === 0 || !plan.every(isPlanned)) {
-    throw new ApiError(422, 'plan: expected the response of a preview');
+    throw new ApiError(422, 'badResetPlan');
   }
   return plan.map(({ topic, partition, from, offset }) => ({ topic, partition, from, offset }));
 }
@@ -180,14 +177,14 @@ function resetIn({ to, value = '' }: Readonly<Record<string, string>>): OffsetRe
     (each) => each === to,
   );
   if (scenario === undefined) {
-    throw new ApiError(422, 'expected to: earliest, latest, offset, shift or time');
+    throw new ApiError(422, 'badResetTarget');
   }
   if (/^(-?\d{1,16})?$/.test(value.trim()))
     return { to: scenario, value: integerIn(value.trim(), -(2 ** 53), 2 ** 53, 0) };
-  if (scenario !== 'time') throw new ApiError(422, 'expected a whole number');
+  if (scenario !== 'time') throw new ApiError(422, 'badWholeNumber');
   const timeMs = parseMoment(value);
   if (timeMs !== undefined) return { to: scenario, value: timeMs };
-  throw new ApiError(422, 'expected a time such as 2024-05-17 09:30, or milliseconds since 1970');
+  throw new ApiError(422, 'badTime');
 }
 
 /** Kafka allows this while the group runs, if no member subscribes to the topic. */
@@ -195,7 +192,7 @@ async function removeOffsets(call: ApiCall): Promise<Response> {
   const { group = '', topic = '' } = call.parameters;
   const admin = adminOf(call);
   const committed = await admin.committed(group, topic);
-  if (committed.length === 0) throw new ApiError(404, `${group} has no offsets for ${topic}`);
+  if (committed.length === 0) throw new ApiError(404, 'noOffsets', { group, topic });
   call.note(committed.map(({ partition, offset }) => `${partition}: ${offset}`).join(', '));
   await call.beginChange();
   await withoutMembers(group, admin.deleteOffsets(group, committed));

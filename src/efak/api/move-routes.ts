@@ -60,19 +60,18 @@ async function plan(call: ApiCall): Promise<Response> {
   const topics = wordsIn('topics');
   const ids = wordsIn('brokers').map((id) => integerIn(id, 0, 2 ** 31, 0));
   call.note(`${topics.join()} → ${ids.join()}`);
-  if (topics.length === 0 || ids.length === 0)
-    throw new ApiError(422, 'expected topics and brokers, each with commas between them');
+  if (topics.length === 0 || ids.length === 0) throw new ApiError(422, 'badMoveRequest');
   const partitions = await partitionsOf(call, topics);
   const brokers = await brokersOf(cluster, ids);
   const moving = (await runningMoves(cluster)).find(({ topic }) => topics.includes(topic));
   if (moving !== undefined)
-    throw new ApiError(409, `${formatTopicPartition(moving)} is moving. Wait for it, or cancel it`);
+    throw new ApiError(409, 'alreadyMoving', { partition: formatTopicPartition(moving) });
   const large = partitions.find(({ replicas }) => brokers.length < replicas.length);
   if (large !== undefined)
-    throw new ApiError(
-      422,
-      `${large.topic} needs ${large.replicas.length} brokers for its replicas`,
-    );
+    throw new ApiError(422, 'tooFewBrokers', {
+      partition: large.topic,
+      count: large.replicas.length,
+    });
   return json(await withProgress(cluster, planMoves(partitions, brokers)));
 }
 
@@ -101,10 +100,7 @@ async function start(call: ApiCall, fields: Fields): Promise<void> {
       placed.get(formatTopicPartition(move)) !== move.from.join(),
   );
   if (changed !== undefined) {
-    throw new ApiError(
-      409,
-      `nothing was moved, because the replicas of ${formatTopicPartition(changed)} have changed. Plan it again`,
-    );
+    throw new ApiError(409, 'replicasChanged', { partition: formatTopicPartition(changed) });
   }
   await call.beginChange();
   // A topic has one list of throttled replicas, so it has to name the running moves too.
@@ -127,10 +123,10 @@ async function start(call: ApiCall, fields: Fields): Promise<void> {
 async function throttle(call: ApiCall, fields: Fields): Promise<void> {
   const cluster = adminOf(call);
   const rate = rateIn(fields);
-  if (rate === undefined) throw new ApiError(422, 'expected a throttle in bytes per second');
+  if (rate === undefined) throw new ApiError(422, 'badThrottle');
   call.note(`throttle=${rate}`);
   const moves = await visibleMoves(cluster);
-  if (moves.length === 0) throw new ApiError(409, 'no partition is moving');
+  if (moves.length === 0) throw new ApiError(409, 'noMoves');
   await call.beginChange();
   await call.services.throttles.set(aliasOf(call), cluster, moves, rate);
 }
@@ -147,14 +143,11 @@ async function cancel(call: ApiCall, fields: Fields): Promise<void> {
     (move) => (running.get(formatTopicPartition(move)) ?? move.to.join()) !== move.to.join(),
   );
   if (other !== undefined)
-    throw new ApiError(
-      409,
-      `nothing was cancelled, because ${formatTopicPartition(other)} now moves to other brokers`,
-    );
+    throw new ApiError(409, 'moveChanged', { partition: formatTopicPartition(other) });
   const wanted = moves
     .filter((move) => running.has(formatTopicPartition(move)))
     .map(({ topic, partition }) => ({ topic, partition, replicas: null }));
-  if (wanted.length === 0) throw new ApiError(409, 'these moves have already ended');
+  if (wanted.length === 0) throw new ApiError(409, 'movesEnded');
   await call.beginChange();
   expectNone(
     await new PartitionAdmin(cluster.admin).alterReassignments(wanted),
@@ -166,10 +159,13 @@ async function cancel(call: ApiCall, fields: Fields): Promise<void> {
 function expectNone(failures: readonly PartitionFailure[], count: number, verb: string): void {
   const [first] = failures;
   if (first === undefined) return;
-  throw new ApiError(
-    422,
-    `${count - failures.length} of ${count} moves were ${verb}. ${formatTopicPartition(first)}: ${first.error.message}`,
-  );
+  throw new ApiError(422, verb === 'started' ? 'someMovesStarted' : 'someMovesChanged', {
+    count: count - failures.length,
+    total: count,
+    verb,
+    partition: formatTopicPartition(first),
+    cause: first.error.message,
+  });
 }
 
 async function visibleMoves(cluster: ClusterAdmin): Promise<readonly PlannedMove[]> {
@@ -185,19 +181,19 @@ async function partitionsOf(
     topics.filter((topic) => !cluster.isHidden(topic)),
   );
   const missing = topics.find((topic) => !described.some(({ name }) => name === topic));
-  if (missing !== undefined) throw new ApiError(404, `there is no topic ${missing}`);
+  if (missing !== undefined) throw new ApiError(404, 'noTopic', { topic: missing });
   const partitions = described.flatMap(({ name: topic, partitions: own }) =>
     own.map(({ partition, replicas }) => ({ topic, partition, replicas })),
   );
   if (partitionsMax < partitions.length)
-    throw new ApiError(422, `one plan covers at most ${partitionsMax} partitions`);
+    throw new ApiError(422, 'planTooLarge', { max: partitionsMax });
   return partitions;
 }
 
 async function brokersOf(cluster: ClusterAdmin, ids: readonly number[]) {
   const brokers = await cluster.admin.brokers();
   const missing = ids.find((id) => !brokers.some((broker) => broker.id === id));
-  if (missing !== undefined) throw new ApiError(409, `broker ${missing} is not active`);
+  if (missing !== undefined) throw new ApiError(409, 'brokerNotActive', { broker: missing });
   return brokers.filter(({ id }) => ids.includes(id));
 }
 
@@ -219,10 +215,7 @@ function movesIn(text = ''): readonly PlannedMove[] {
     !moves.every(isMove) ||
     new Set(moves.map(formatTopicPartition)).size < moves.length
   ) {
-    throw new ApiError(
-      422,
-      'plan: expected a list with topic, partition, from and to, once for each partition',
-    );
+    throw new ApiError(422, 'badMovePlan');
   }
   return moves;
 }

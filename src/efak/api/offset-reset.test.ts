@@ -43,7 +43,7 @@ test('a reset of chosen partitions leaves the others alone', async () => {
     { topic: 'orders', partition: 0, from: 7, offset: 10 },
     { topic: 'orders', partition: 2, offset: 0 },
   ]);
-  expect(await efak.json('POST', offsets, { ...asked, partitions: '0，5' })).toEqual({
+  expect(await efak.json('POST', offsets, { ...asked, partitions: '0，5' })).toMatchObject({
     message: 'orders has no partition 5',
   });
 });
@@ -58,7 +58,7 @@ test('a preview takes a written time, and says when the log does not have what w
   expect(await preview('time', '2999-12-26 06:47')).toMatchObject([
     { offset: 10, note: 'no-later-record' },
   ]);
-  expect(await preview('time', '2026-02-30 06:47')).toEqual({
+  expect(await preview('time', '2026-02-30 06:47')).toMatchObject({
     message: expect.stringContaining('expected a time such as'),
   });
   expect(parseMoment('2026-12-26 06:47+08:00')).toBe(Date.UTC(2026, 11, 25, 22, 47));

@@ -56,7 +56,7 @@ async function whole(call: ApiCall): Promise<Response> {
     { first: offset, end: Math.min(end, offset + 1) },
   );
   if (record === undefined)
-    throw new ApiError(404, `${topic}-${partition} has no record at offset ${offset}`);
+    throw new ApiError(404, 'noRecord', { partition: `${topic}-${partition}`, offset });
   if (form === 'text') {
     const decoder = new RecordDecoder(formats, registryOf(call));
     await decoder.prepare([record]);
@@ -75,9 +75,9 @@ function partitionIn(
   topic: string,
   wanted: number,
 ): PartitionOffsets {
-  if (partitions.length === 0) throw new ApiError(404, `there is no topic ${topic}`);
+  if (partitions.length === 0) throw new ApiError(404, 'noTopic', { topic });
   const found = partitions.find(({ partition }) => partition === wanted);
-  if (found === undefined) throw new ApiError(404, `${topic} has no partition ${wanted}`);
+  if (found === undefined) throw new ApiError(404, 'noPartition', { topic, partition: wanted });
   return found;
 }
 
@@ -87,10 +87,9 @@ function queryIn(call: ApiCall): MessageQuery {
   const from = choiceIn(searchParams, 'from', ['latest', 'earliest', 'offset', 'time']);
   const offset = integerIn(text('offset'), 0, 2 ** 53, 0);
   const resume = text('resume') === '' ? undefined : spansIn(text('resume'));
-  if (text('resume') !== '' && resume === undefined)
-    throw new ApiError(422, 'resume: expected the `next` of a response');
+  if (text('resume') !== '' && resume === undefined) throw new ApiError(422, 'badResume');
   if (searchLengthMax < text('search').length)
-    throw new ApiError(422, `a search has at most ${searchLengthMax} characters`);
+    throw new ApiError(422, 'searchTooLong', { max: searchLengthMax });
   return {
     ...formatsIn(call),
     partition: text('partition') === '' ? undefined : integerIn(text('partition'), 0, 100_000, 0),

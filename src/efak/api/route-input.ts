@@ -16,7 +16,7 @@ export function integerIn(
   const value = Number(text);
   if (/^-?\d{1,16}$/.test(text) && min <= value && value <= max) return value;
   const shown = JSON.stringify(text.slice(0, 40));
-  throw new ApiError(422, `expected a number from ${min} to ${max}, got ${shown}`);
+  throw new ApiError(422, 'outOfRange', { min, max, value: shown });
 }
 
 /**
@@ -29,10 +29,8 @@ export function adminOf(
 ): ClusterAdmin {
   const alias = parameters['alias'] ?? '';
   const admin = services.monitor.admin(alias);
-  if (admin === undefined)
-    throw new ApiError(404, `cluster ${alias} does not exist or has no brokers`);
-  if (topic !== undefined && admin.isHidden(topic))
-    throw new ApiError(404, `there is no topic ${topic}`);
+  if (admin === undefined) throw new ApiError(404, 'clusterUnavailable', { cluster: alias });
+  if (topic !== undefined && admin.isHidden(topic)) throw new ApiError(404, 'noTopic', { topic });
   return admin;
 }
 
@@ -44,7 +42,9 @@ export function choiceIn<const T extends string>(
 ): T {
   const found = choices.find((each) => each === (query.get(name) || choices[0]));
   if (found === undefined)
-    throw new ApiError(422, `expected ${choices.map((each) => `${name}=${each}`).join(' or ')}`);
+    throw new ApiError(422, 'expected', {
+      expected: choices.map((each) => `${name}=${each}`).join(' or '),
+    });
   return found;
 }
 

@@ -1,6 +1,7 @@
 import type { SocketAddress } from '../../base/network.ts';
 import type { Role } from '../access/roles.ts';
 import type { User } from '../access/user-store.ts';
+import { EfakError, type ErrorCode, type Problem } from '../errors/problem.ts';
 import type { AuditEntry } from '../store/audit-store.ts';
 import type { EfakServices } from './efak-services.ts';
 
@@ -39,14 +40,13 @@ export interface Route {
 }
 
 /** Ends a request with an error status. The page shows `message` to the user. */
-export class ApiError extends Error {
+export class ApiError extends EfakError {
   override readonly name = 'ApiError';
   readonly status: number;
-  readonly headers: Readonly<Record<string, string>>;
-  constructor(status: number, message: string, headers: Readonly<Record<string, string>> = {}) {
-    super(message);
+
+  constructor(status: number, code: ErrorCode, values?: Problem['values']) {
+    super(code, values);
     this.status = status;
-    this.headers = headers;
   }
 }
 
@@ -63,11 +63,11 @@ export function json(value: unknown, status = 200): Response {
  */
 export async function readFields(request: Request): Promise<Readonly<Record<string, string>>> {
   if (!/^application\/json\b/i.test(request.headers.get('content-type') ?? '')) {
-    throw new ApiError(415, 'expected a body of type application/json');
+    throw new ApiError(415, 'badContentType');
   }
   const value: unknown = await request.json().catch(() => undefined);
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    throw new ApiError(400, 'expected a JSON object');
+    throw new ApiError(400, 'badJson');
   }
   // A dropped number would become the field's default, such as offset 0.
   return Object.fromEntries(

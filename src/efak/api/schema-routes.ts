@@ -46,8 +46,7 @@ function topicOf(subject: string): string {
 function requireRegistry(call: ApiCall): SchemaRegistry {
   const registry = registryOf(call);
   if (registry !== undefined) return registry;
-  throw new ApiError(
-    404,
-    `set ${call.parameters['alias']}.efak.schema.registry.urls to see schemas`,
-  );
+  throw new ApiError(404, 'noRegistry', {
+    setting: `${call.parameters['alias']}.efak.schema.registry.urls`,
+  });
 }

@@ -70,8 +70,7 @@ async function removeAcl(call: ApiCall): Promise<Response> {
 async function aclIn(call: ApiCall): Promise<Acl> {
   const fields = await readFields(call.request);
   const { principal = '', host = '*', name = '' } = fields;
-  if (!/^\w+:.+$/.test(principal))
-    throw new ApiError(422, 'expected a principal such as User:alice');
+  if (!/^\w+:.+$/.test(principal)) throw new ApiError(422, 'badPrincipal');
   const resourceType = codeIn(resourceTypes, fields['resource'], 'resource');
   const acl = {
     principal,
@@ -82,7 +81,7 @@ async function aclIn(call: ApiCall): Promise<Acl> {
     operation: codeIn(aclOperations, fields['operation'], 'operation'),
     permissionType: codeIn(permissionTypes, fields['permission'] ?? 'ALLOW', 'permission'),
   };
-  if (acl.resourceName === '') throw new ApiError(422, 'expected a name, or * for all');
+  if (acl.resourceName === '') throw new ApiError(422, 'badResourceName');
   call.note(Object.values(shownAcl(acl)).join(' '));
   return acl;
 }
@@ -96,7 +95,7 @@ function codeIn(
   const name = names.find((each) => each === word?.toUpperCase());
   const code = name === undefined ? undefined : table[name];
   if (code !== undefined) return code;
-  throw new ApiError(422, `${field}: expected one of ${names.join(', ')}`);
+  throw new ApiError(422, 'badFieldChoice', { field, choices: names.join(', ') });
 }
 
 function shownAcl(acl: Acl): ShownAcl {
@@ -129,12 +128,12 @@ async function quotas(call: ApiCall): Promise<Response> {
 /** Sets one quota of a user or client. An empty value removes it. */
 async function setQuota(call: ApiCall): Promise<Response> {
   const { type = '', name = '', quota = '', value = '' } = await readFields(call.request);
-  if (type !== 'user' && type !== 'client-id')
-    throw new ApiError(422, 'expected user or client-id');
-  if (!quotaNames.includes(quota)) throw new ApiError(422, `expected ${quotaNames.join(', ')}`);
+  if (type !== 'user' && type !== 'client-id') throw new ApiError(422, 'badQuotaEntity');
+  if (!quotaNames.includes(quota))
+    throw new ApiError(422, 'expected', { expected: quotaNames.join(', ') });
   const limit = value === '' ? null : Number(value);
   if (limit !== null && !(0 < limit && Number.isFinite(limit))) {
-    throw new ApiError(422, 'expected a positive number, or nothing to remove the quota');
+    throw new ApiError(422, 'badQuota');
   }
   call.note(`${type} ${name || '(default)'} ${quota}=${value}`);
   const entity = { [type]: name === '' ? null : name };

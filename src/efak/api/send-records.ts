@@ -51,10 +51,7 @@ function headersIn(text: string): readonly Header[] {
     const pairs: readonly unknown[] = Array.isArray(given) ? given : Object.entries(given);
     if (pairs.length <= headersMax && pairs.every(isHeader)) return pairs;
   }
-  throw new ApiError(
-    422,
-    `expected at most ${headersMax} headers, each with a name and a string value`,
-  );
+  throw new ApiError(422, 'badHeaders', { max: headersMax });
 }
 
 function isHeader(pair: unknown): pair is Header {
@@ -67,7 +64,7 @@ async function placeIn({ admin }: ClusterAdmin, topic: string, text: string) {
   const partition = integerIn(text, 0, 100_000, 0);
   const [description] = await admin.describeTopics([topic]);
   const found = description?.partitions.find((each) => each.partition === partition);
-  if (found === undefined) throw new ApiError(404, `${topic} has no partition ${partition}`);
+  if (found === undefined) throw new ApiError(404, 'noPartition', { topic, partition });
   requireLeaders(topic, [found]);
   return { topic, partition };
 }

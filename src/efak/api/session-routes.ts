@@ -26,19 +26,15 @@ async function logIn({ request, peer, services, note, amend }: ApiCall): Promise
   note(username);
   amend({ username: username.slice(0, fieldLengthMax) });
   if (fieldLengthMax < username.length || fieldLengthMax < password.length) {
-    throw new ApiError(400, `name and password have ${fieldLengthMax} characters at most`);
+    throw new ApiError(400, 'loginTooLong', { max: fieldLengthMax });
   }
   const { limiter, users, sessions, monitor } = services;
   const keys = [`address ${peer.host}`, `name ${username}`];
   const waitMs = limiter.waitMs(keys);
-  if (0 < waitMs) {
-    const seconds = String(Math.ceil(waitMs / 1_000));
-    throw new ApiError(429, `too many attempts; try again in ${seconds} s`, {
-      'retry-after': seconds,
-    });
-  }
+  if (0 < waitMs)
+    throw new ApiError(429, 'tooManyAttempts', { seconds: Math.ceil(waitMs / 1_000) });
   const user = await limiter.attempt(keys, () => users.check(username, password));
-  if (user === undefined) throw new ApiError(401, 'wrong name or password');
+  if (user === undefined) throw new ApiError(401, 'wrongLogin');
   const response = json(sessionOf(user, monitor.aliases));
   return withCookie(response, sessionCookie(request, await sessions.begin(user)));
 }
@@ -52,10 +48,7 @@ async function logOut({ request, token, services }: ApiCall): Promise<Response> 
 /** Throws ApiError if the password is too short or too long. */
 export function checkPassword(password: string): void {
   if (passwordLengthMin <= password.length && password.length <= fieldLengthMax) return;
-  throw new ApiError(
-    422,
-    `a password has from ${passwordLengthMin} to ${fieldLengthMax} characters`,
-  );
+  throw new ApiError(422, 'badPasswordLength', { min: passwordLengthMin, max: fieldLengthMax });
 }
 
 async function changePassword({
@@ -66,13 +59,13 @@ async function changePassword({
   beginChange,
 }: ApiCall): Promise<Response> {
   const { current = '', password = '' } = await readFields(request);
-  if (user === undefined) throw new ApiError(401, 'log in first');
+  if (user === undefined) throw new ApiError(401, 'notLoggedIn');
   checkPassword(password);
   const { limiter, users, sessions, monitor } = services;
   const keys = [`address ${peer.host}`, `name ${user.username}`];
-  if (0 < limiter.waitMs(keys)) throw new ApiError(429, 'too many attempts; try again in a minute');
+  if (0 < limiter.waitMs(keys)) throw new ApiError(429, 'tooManyAttemptsMinute');
   const isRight = await limiter.attempt(keys, () => users.check(user.username, current));
-  if (isRight === undefined) throw new ApiError(403, 'the current password is wrong');
+  if (isRight === undefined) throw new ApiError(403, 'wrongPassword');
   await beginChange();
   await users.changePassword(user.id, password);
   await sessions.endAll(user.id);

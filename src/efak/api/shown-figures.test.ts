@@ -40,7 +40,9 @@ test('a blacklisted topic is not listed, read or changed', async () => {
     ['POST', `${api}/sql`, { sql: 'select * from orders' }],
     ['POST', `${api}/groups/billing/offsets`, { topic: 'orders', to: 'latest' }],
   ] as const) {
-    expect(await efak.json(method, path, body)).toEqual({ message: 'there is no topic orders' });
+    expect(await efak.json(method, path, body)).toMatchObject({
+      message: 'there is no topic orders',
+    });
   }
   await efak.stop();
 });

@@ -26,7 +26,7 @@ async function run(call: ApiCall): Promise<Response> {
   const { queries, monitor } = call.services;
   const admin = adminOf(call);
   if (runningMax <= queries.running) {
-    throw new ApiError(429, 'other queries are running; try again in a few seconds');
+    throw new ApiError(429, 'queriesBusy');
   }
   queries.running += 1;
   try {

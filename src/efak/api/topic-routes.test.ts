@@ -51,8 +51,8 @@ test('a search ignores the bytes of a number, and finds an escaped slash', async
 test('a record with a wrong partition or wrong headers is refused', async () => {
   const { efak } = await startWithOrders();
   const send = (fields: object) => efak.json('POST', `${topic}/records`, fields);
-  expect(await send({ partition: 1 })).toEqual({ message: 'orders has no partition 1' });
+  expect(await send({ partition: 1 })).toMatchObject({ message: 'orders has no partition 1' });
   for (const headers of ['a=b', [['', 'b']], { a: 1 }])
-    expect(await send({ headers })).toEqual({ message: expect.stringContaining('headers') });
+    expect(await send({ headers })).toMatchObject({ message: expect.stringContaining('headers') });
   expect(await send({ partition: 0, headers: { a: null } })).toEqual({ partition: 0, offset: 10 });
 });

@@ -62,7 +62,7 @@ function list(call: ApiCall): Response {
 async function describe(call: ApiCall): Promise<Response> {
   const { topic, admin } = topicOf(call);
   const partitions = await admin.partitions(topic);
-  if (partitions.length === 0) throw new ApiError(404, `there is no topic ${topic}`);
+  if (partitions.length === 0) throw new ApiError(404, 'noTopic', { topic });
   const configs = await admin.configs(topic).catch((error: unknown) => {
     if (error instanceof BrokerError && error.code === 'TOPIC_AUTHORIZATION_FAILED') return [];
     throw error;
@@ -103,7 +103,7 @@ async function create(call: ApiCall): Promise<Response> {
   const partitionCount = integerIn(partitions, 1, 10_000, 1);
   const replicas = integerIn(replicationFactor, 1, 100, 1);
   call.note(`${name}, ${partitionCount} partitions, replication factor ${replicas}`);
-  if (admin.isHidden(name)) throw new ApiError(422, `${name} is in efak.blacklist.topics`);
+  if (admin.isHidden(name)) throw new ApiError(422, 'topicBlacklisted', { topic: name });
   await call.beginChange();
   await admin.admin.createTopic({
     name,

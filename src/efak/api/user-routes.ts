@@ -23,13 +23,13 @@ async function list({ services }: ApiCall): Promise<Response> {
 async function add(call: ApiCall): Promise<Response> {
   const { username = '', password = '', role = '' } = await readFields(call.request);
   if (!/^[\w.@-]{1,50}$/.test(username)) {
-    throw new ApiError(422, 'a name has 1 to 50 letters, digits and . @ - _');
+    throw new ApiError(422, 'badUserName');
   }
   checkPassword(password);
   call.note(`${username} as ${roleIn(role)}`);
   await call.beginChange();
   const isNew = await call.services.users.add(username, password, roleIn(role));
-  if (!isNew) throw new ApiError(409, `the user ${username} already exists`);
+  if (!isNew) throw new ApiError(409, 'userExists', { user: username });
   await call.services.persist();
   return json({}, 201);
 }
@@ -66,8 +66,7 @@ async function audit({ services }: ApiCall): Promise<Response> {
  */
 function otherUser({ parameters, user }: ApiCall): number {
   const id = integerIn(parameters['id'], 1, 2 ** 53, 0);
-  if (id === user?.id)
-    throw new ApiError(409, 'you cannot change your own account; ask another administrator');
+  if (id === user?.id) throw new ApiError(409, 'ownAccount');
   return id;
 }
 
@@ -77,6 +76,6 @@ async function nameOf({ services }: ApiCall, id: number): Promise<string> {
 
 function roleIn(text: string) {
   const role = roles.find((each) => each === text);
-  if (role === undefined) throw new ApiError(422, `expected a role: ${roles.join(', ')}`);
+  if (role === undefined) throw new ApiError(422, 'badRole', { roles: roles.join(', ') });
   return role;
 }

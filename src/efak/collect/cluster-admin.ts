@@ -9,6 +9,7 @@ import {
   formatTopicPartition,
   type TopicPartition,
 } from '../../kafka/client/connection/topic-partition.ts';
+import type { Problem } from '../errors/problem.ts';
 
 export interface PartitionOffsets {
   readonly partition: number;
@@ -187,18 +188,20 @@ export class ClusterAdmin {
     topic: string,
     plan: readonly PlannedOffset[],
     partitions: OffsetReset['partitions'],
-  ): Promise<string | undefined> {
+  ): Promise<Problem | undefined> {
     const starts = await this.planOffsets(groupId, topic, { to: 'earliest', value: 0, partitions });
     const ends = await this.#offsets(starts, specialTimestamps.latest);
-    if (starts.length !== plan.length) return `${topic} now has ${starts.length} partitions`;
+    if (starts.length !== plan.length)
+      return { code: 'partitionsChanged', values: { topic, count: starts.length } };
     const byName = new Map(plan.map((each) => [formatTopicPartition(each), each]));
     for (const start of starts) {
       const name = formatTopicPartition(start);
       const planned = byName.get(name);
-      if (planned === undefined) return `the plan has no offset for ${name}`;
-      if (planned.from !== start.from) return `the committed offset of ${name} has changed`;
+      if (planned === undefined) return { code: 'notInPlan', values: { partition: name } };
+      if (planned.from !== start.from)
+        return { code: 'offsetChanged', values: { partition: name } };
       if (planned.offset < start.offset || (ends.get(name) ?? 0) < planned.offset) {
-        return `${name} no longer has offset ${planned.offset}`;
+        return { code: 'offsetGone', values: { partition: name, offset: planned.offset } };
       }
     }
     return undefined;

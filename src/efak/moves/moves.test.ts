@@ -70,7 +70,7 @@ test('a move keeps its throttle, shows progress, and loses the throttle also aft
   await cluster.scheduler.advance(30_000);
   expect([await replicas(), await throttles()]).toEqual([[target], []]);
   expect(await next.json('GET', moves)).toEqual({ moves: [] });
-  expect(await next.json('POST', moves, { plan })).toEqual({
+  expect(await next.json('POST', moves, { plan })).toMatchObject({
     message: expect.stringContaining('nothing was moved'),
   });
   await next.stop();
@@ -86,7 +86,7 @@ test("a cancelled move leaves the replicas and the operator's own throttle as th
   expect(await throttles()).toHaveLength(6);
   const disk = vi.spyOn(efak.files, 'rename').mockRejectedValue(diskFull);
   for (const action of ['cancel', 'throttle']) {
-    expect(await efak.json('POST', `${moves}/${action}`, { plan, throttle: 1e9 })).toEqual({
+    expect(await efak.json('POST', `${moves}/${action}`, { plan, throttle: 1e9 })).toMatchObject({
       message: expect.stringContaining('nothing was changed'),
     });
   }
@@ -102,7 +102,7 @@ test("a cancelled move leaves the replicas and the operator's own throttle as th
     [moves, { plan, throttle: 5 }, 'expected a number from 1024'],
   ] as const;
   for (const [path, body, message] of refusals)
-    expect(await efak.json('POST', path, body)).toEqual({
+    expect(await efak.json('POST', path, body)).toMatchObject({
       message: expect.stringContaining(message),
     });
   await efak.stop();

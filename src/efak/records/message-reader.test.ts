@@ -200,7 +200,7 @@ test('pages return each match once and in order, whatever the timestamps, the ba
     }
     expect(pages.reduce((sum, { offsetsDone }) => sum + offsetsDone, 0)).toBe(600);
   }
-  expect(await read('resume=0.1')).toEqual({
+  expect(await read('resume=0.1')).toMatchObject({
     message: 'resume: expected the `next` of a response',
   });
   admin.close();

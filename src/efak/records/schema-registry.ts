@@ -158,13 +158,12 @@ export class SchemaRegistry {
   async #list(path: string): Promise<readonly unknown[]> {
     const answer = await this.#rest.call('GET', path);
     if (Array.isArray(answer)) return answer;
-    throw new RestError('the address is not that of a schema registry');
+    throw new RestError('notRegistry');
   }
 
   async #get(path: string): Promise<Registered> {
     const answer = (await this.#rest.call('GET', path)) as Partial<Registered> | null | undefined;
-    if (typeof answer?.schema !== 'string')
-      throw new RestError('the address is not that of a schema registry');
+    if (typeof answer?.schema !== 'string') throw new RestError('notRegistry');
     return { ...answer, schema: answer.schema };
   }
 }

@@ -41,7 +41,7 @@ export class KafkaConnect {
   async connectors(): Promise<readonly Connector[]> {
     const listed = await this.#rest.call('GET', '/connectors?expand=status&expand=info');
     if (typeof listed !== 'object' || listed === null || Array.isArray(listed)) {
-      throw new RestError('the address is not that of Kafka Connect 2.3 or later');
+      throw new RestError('notConnect');
     }
     return Object.entries(listed).map(([name, each]) => connectorOf(name, fieldsOf(each)));
   }

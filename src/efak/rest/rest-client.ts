@@ -1,6 +1,7 @@
 import { parseJson } from '../../base/parse-json.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
 import { withoutSecrets } from '../config/without-secrets.ts';
+import { EfakError, type ErrorCode, type Problem } from '../errors/problem.ts';
 
 export interface HttpOptions {
   readonly method: string;
@@ -17,13 +18,13 @@ export interface RestPorts {
 }
 
 /** A service has refused a request, or has not responded. The message has no secrets. */
-export class RestError extends Error {
+export class RestError extends EfakError {
   override readonly name = 'RestError';
   /** Undefined without a response. */
   readonly status: number | undefined;
 
-  constructor(message: string, status?: number) {
-    super(message);
+  constructor(code: ErrorCode, values?: Problem['values'], status?: number) {
+    super(code, values);
     this.status = status;
   }
 }
@@ -49,12 +50,12 @@ export class RestClient {
 
   /** Returns the parsed body, or undefined if it is not JSON. Rejects with RestError. */
   async call(method: 'GET' | 'POST' | 'PUT', path: string): Promise<unknown> {
-    let failure = '';
+    let failure: Problem = { code: 'serviceUnreachable' };
     const urls = this.#urls;
     for (const base of urls) {
       const answer = await this.#exchange(base, method, path);
-      if (typeof answer === 'string') {
-        failure = `${this.#service} at ${base.host}: ${answer}`;
+      if ('code' in answer) {
+        failure = answer;
         continue;
       }
       if (unavailableStatuses.includes(answer.status) && base !== urls.at(-1)) continue;
@@ -65,11 +66,12 @@ export class RestClient {
       const reason =
         typeof said === 'string' ? `: ${withoutSecrets(said.slice(0, messageLengthMax))}` : '';
       throw new RestError(
-        `${this.#service} responded with HTTP ${answer.status}${reason}`,
+        'serviceFailed',
+        { service: this.#service, status: `${answer.status}${reason}` },
         answer.status,
       );
     }
-    throw new RestError(failure);
+    throw new RestError(failure.code, failure.values);
   }
 
   /** Returns the response, or why there is none. */
@@ -77,7 +79,7 @@ export class RestClient {
     base: URL,
     method: string,
     path: string,
-  ): Promise<{ status: number; text: string } | string> {
+  ): Promise<{ status: number; text: string } | Problem> {
     const timeout = new AbortController();
     const timer = this.#ports.scheduler.after(timeoutMs, () => timeout.abort());
     try {
@@ -90,8 +92,11 @@ export class RestClient {
       const response = await this.#ports.send(url, { method, headers, signal: timeout.signal });
       return { status: response.status, text: await textOf(response) };
     } catch (error) {
-      if (timeout.signal.aborted) return `no response in ${timeoutMs / 1_000} s`;
-      return withoutSecrets(error instanceof Error ? error.message : String(error));
+      const target = { service: this.#service, host: base.host };
+      if (timeout.signal.aborted)
+        return { code: 'serviceTimedOut', values: { ...target, seconds: timeoutMs / 1_000 } };
+      const reason = withoutSecrets(error instanceof Error ? error.message : String(error));
+      return { code: 'serviceUnreachable', values: { ...target, reason } };
     } finally {
       timer.dispose();
     }

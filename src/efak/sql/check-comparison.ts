@@ -12,20 +12,20 @@ export function checkComparison(operator: string, parameters: readonly Expressio
   if (!isEquality && !orderings.includes(operator)) return;
   const column = parameters.find((each) => each.kind === 'column')?.name;
   for (const { value } of parameters.filter((each) => each.kind === 'literal')) {
-    if (value === null)
-      throw new SqlError('a comparison with NULL is never true; write IS NULL or IS NOT NULL');
+    if (value === null) throw new SqlError('comparedWithNull');
     if (column !== undefined) checkValue(column, value, isEquality);
   }
 }
 
 function checkValue(column: ColumnName, value: Value, isEquality: boolean): void {
   if (numberColumns.includes(column) && toNumber(value) === null) {
-    throw new SqlError(`${column} is a number, but '${value}' is not`);
+    throw new SqlError('notBothNumbers', { number: column, other: `'${value}'` });
   }
   const shape = typeof value === 'string' ? value.replace(/\d/g, '0') : 'number';
   if (column === 'date' && !(isEquality ? shape === dateShape : dateShape.startsWith(shape))) {
-    throw new SqlError(
-      "date is a string such as '2024-05-17 09:30:00'; for a day, write LIKE '2024-05-17%'",
-    );
+    throw new SqlError('badDate', {
+      example: "'2024-05-17 09:30:00'",
+      condition: "LIKE '2024-05-17%'",
+    });
   }
 }

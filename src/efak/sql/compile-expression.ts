@@ -23,15 +23,16 @@ const patternLengthMax = 100;
 /** Checks an expression and translates it. Throws SqlError if it has something unsupported. */
 export function compileExpression(node: unknown, aliases: Aliases = new Map()): Expression {
   const { type, value, escape: escaped, collate, suffix } = nodeIn(node);
-  if (escaped) throw new SqlError('ESCAPE is not supported; write \\% or \\_');
+  if (escaped)
+    throw new SqlError('unsupportedWrite', { name: 'ESCAPE', first: '\\%', second: '\\_' });
   if (collate || (suffix && nodeIn(suffix)['collate']))
-    throw new SqlError('COLLATE is not supported; use LOWER');
+    throw new SqlError('unsupportedUse', { name: 'COLLATE', other: 'LOWER' });
   switch (type) {
     case 'number':
     case 'bigint':
       // The parser has already rounded such a number.
       if (typeof value === 'number' && value < Number.MIN_SAFE_INTEGER)
-        throw new SqlError('write a negative number of this size in quotes');
+        throw new SqlError('hugeNegative');
       return { kind: 'literal', value: toExact(String(value)) };
     case 'bool':
       return { kind: 'literal', value: value === true };
@@ -52,15 +53,15 @@ export function compileExpression(node: unknown, aliases: Aliases = new Map()): 
     case 'aggr_func':
       return compileAggregate(nodeIn(node), aliases);
     default:
-      throw new SqlError(
-        `${type === undefined ? 'a query inside a query' : type} is not supported`,
-      );
+      throw type === undefined
+        ? new SqlError('subquery')
+        : new SqlError('unsupported', { name: type });
   }
 }
 
 export function nodeIn(value: unknown): Node {
   if (typeof value === 'object' && value !== null) return value as Node;
-  throw new SqlError('this part of SQL is not supported');
+  throw new SqlError('unsupportedSql');
 }
 
 export function listIn(value: unknown): readonly unknown[] {
@@ -81,7 +82,7 @@ function compileColumn({ column }: Node, aliases: Aliases): Expression {
   const meant = known === undefined ? aliases.get(name) : undefined;
   if (meant !== undefined) return meant;
   if (known !== undefined) return { kind: 'column', name: known satisfies ColumnName };
-  throw new SqlError(`unknown column ${name}; the columns are ${columnNames.join(', ')}`);
+  throw new SqlError('unknownColumn', { column: name, columns: columnNames.join(', ') });
 }
 
 /** Kafka Eagle writes `"partition"` for a column. Only where a column is expected is it read as one. */
@@ -170,13 +171,13 @@ function compileSign({ operator, expr }: Node, aliases: Aliases): Expression {
 
 function compileFunction({ name, args, over }: Node, aliases: Aliases): Expression {
   const called = functionName(name);
-  if (over !== null && over !== undefined) throw new SqlError('OVER is not supported');
+  if (over !== null && over !== undefined) throw new SqlError('unsupported', { name: 'OVER' });
   const parameters = listIn(args === null || args === undefined ? [] : nodeIn(args)['value']).map(
     (each, index) => (index === 0 ? compileOperand : compileExpression)(each, aliases),
   );
   const [source, path] = parameters;
   if (/^JSONS?$/.test(called) && path?.kind === 'literal' && !isSupportedPath(String(path.value))) {
-    throw new SqlError(`${called} takes a name, or a path such as $.items[0].id`);
+    throw new SqlError('badJsonPath', { name: called, example: '$.items[0].id' });
   }
   if (called === 'JSON' && source?.kind === 'column' && source.name === 'headers')
     return callOf(called, headerField, parameters);
@@ -188,14 +189,14 @@ function compileFunction({ name, args, over }: Node, aliases: Aliases): Expressi
 function compileAggregate({ name, args, over }: Node, aliases: Aliases): Expression {
   const known = aggregateNames.find((each) => each === String(name).toUpperCase());
   if (known === undefined || (over !== null && over !== undefined)) {
-    throw new SqlError(`expected one of ${aggregateNames.join(', ')} without OVER`);
+    throw new SqlError('badAggregate', { functions: aggregateNames.join(', ') });
   }
   const { expr, distinct } = nodeIn(args);
   const isAll = nodeIn(expr)['type'] === 'star';
-  if (isAll && known !== 'COUNT') throw new SqlError(`${known}(*) is not possible`);
+  if (isAll && known !== 'COUNT') throw new SqlError('notPossible', { expression: `${known}(*)` });
   const parameter = isAll ? undefined : compileOperand(expr, aliases);
   if (parameter !== undefined && hasAggregate(parameter)) {
-    throw new SqlError(`${known} cannot contain another aggregate function`);
+    throw new SqlError('nestedAggregate', { name: known });
   }
   const isDistinct = distinct === 'DISTINCT';
   return { kind: 'aggregate', name: known satisfies AggregateName, parameter, isDistinct };
@@ -208,12 +209,12 @@ function callOf(
 ): Expression {
   if (known === undefined) {
     const all = [...Object.keys(functions), ...aggregateNames].join(', ');
-    throw new SqlError(`${name} is not supported; the functions are ${all}`);
+    throw new SqlError('unsupportedFunction', { name, functions: all });
   }
   const { min, max, apply } = known;
   if (parameters.length < min || max < parameters.length) {
     const expected = min === max ? `${min}` : `${min} to ${max}`;
-    throw new SqlError(`${name} takes ${expected} parameters, not ${parameters.length}`);
+    throw new SqlError('parameterCount', { name, expected, count: parameters.length });
   }
   if (name === 'LIKE') checkPattern(parameters[1]);
   return { kind: 'call', name, apply, parameters };
@@ -223,5 +224,5 @@ function callOf(
 function checkPattern(pattern: Expression | undefined): void {
   const isText = pattern?.kind === 'literal' && typeof pattern.value === 'string';
   if (isText && String(pattern.value).length <= patternLengthMax) return;
-  throw new SqlError(`LIKE needs a quoted string of at most ${patternLengthMax} characters`);
+  throw new SqlError('badLike', { max: patternLengthMax });
 }

@@ -42,7 +42,7 @@ export function compileQuery(sql: string): TopicQuery {
     node === null || node === undefined ? undefined : compileExpression(node, names);
   const where = optional(select['where']);
   if (where !== undefined && hasAggregate(where)) {
-    throw new SqlError('WHERE cannot contain aggregate functions; write HAVING');
+    throw new SqlError('aggregateInWhere');
   }
   const having = optional(select['having'], aliases);
   const orderBy = listIn(select['orderby']).map((each) => {
@@ -52,7 +52,7 @@ export function compileQuery(sql: string): TopicQuery {
   });
   const { groupby } = select;
   if (groupby && listIn(nodeIn(groupby)['modifiers']).some(Boolean))
-    throw new SqlError('WITH ROLLUP is not supported');
+    throw new SqlError('unsupported', { name: 'WITH ROLLUP' });
   const grouped =
     groupby === null || groupby === undefined
       ? undefined
@@ -72,31 +72,32 @@ export function compileQuery(sql: string): TopicQuery {
 }
 
 function parse(sql: string): Node {
-  if (lengthMax < sql.length) throw new SqlError(`a query has at most ${lengthMax} characters`);
+  if (lengthMax < sql.length) throw new SqlError('queryTooLong', { max: lengthMax });
   let parsed: unknown;
   try {
     parsed = parser.astify(sql);
   } catch (error) {
-    throw new SqlError(syntaxMessage(error, sql), { cause: error });
+    throw syntaxError(error, sql);
   }
   const statements = Array.isArray(parsed) ? parsed : [parsed];
   const [first] = statements;
   if (statements.length !== 1 || nodeIn(first)['type'] !== 'select') {
-    throw new SqlError('only one SELECT is possible, because a query changes nothing');
+    throw new SqlError('onlySelect');
   }
   return nodeIn(first);
 }
 
-function syntaxMessage(error: unknown, sql: string): string {
+function syntaxError(error: unknown, sql: string): SqlError {
   const { location } = nodeIn(error);
-  if (location === undefined) return 'the query is nested too deeply';
+  if (location === undefined) return new SqlError('nestedTooDeeply');
   const { offset } = nodeIn(nodeIn(location)['start']);
   const rest = sql.slice(Number(offset), Number(offset) + 20).trim();
+  if (/^[，；（）‘’“”＝]/.test(rest)) return new SqlError('fullWidth', { character: rest[0] });
+  if (rest === '') return new SqlError('incompleteQuery');
   const name = unquotedName(sql);
-  const hint = name === undefined ? '' : ` Write \`${name}\` in backticks.`;
-  if (/^[，；（）‘’“”＝]/.test(rest))
-    return `${rest[0]} is a full-width character; type it in ASCII`;
-  return rest === '' ? 'the query is not complete' : `syntax error near "${rest}".${hint}`;
+  return name === undefined
+    ? new SqlError('syntax', { near: rest })
+    : new SqlError('needsBackticks', { near: rest, quoted: `\`${name}\`` });
 }
 
 /** Returns a name that SQL understands only in backticks: a topic such as `svc-1`, or the keyword PARTITION. */
@@ -120,7 +121,7 @@ function topicOf({ from, with: common, _next: next, into }: Node): string {
   const isSimple = common === null && next === undefined && target === undefined;
   const { table, db } = source === undefined ? {} : nodeIn(source);
   if (!isSimple || 0 < others.length || typeof table !== 'string') {
-    throw new SqlError('expected SELECT … FROM one topic, without joins and other queries');
+    throw new SqlError('badSelect');
   }
   return typeof db === 'string' ? `${db}.${table}` : table;
 }
@@ -158,9 +159,7 @@ function columnOrPosition(
   if (expression.kind !== 'literal') return expression;
   const column = columns[Number(expression.value) - 1];
   if (column !== undefined) return column.expression;
-  throw new SqlError(
-    `cannot sort or group by ${expression.value}: there are ${columns.length} columns`,
-  );
+  throw new SqlError('badColumnNumber', { column: expression.value, count: columns.length });
 }
 
 /** `limit 10`, `limit 10 offset 20` and `limit 20, 10`. */
@@ -169,7 +168,7 @@ function limitOf(node: unknown): Pick<TopicQuery, 'limit' | 'skip'> {
   const { seperator, value } = nodeIn(node);
   const [first = 0, second = 0] = listIn(value).map((each) => Number(nodeIn(each)['value']));
   if (![first, second].every((each) => Number.isSafeInteger(each) && 0 <= each)) {
-    throw new SqlError('LIMIT needs whole numbers from 0 on');
+    throw new SqlError('badLimit');
   }
   return seperator === ',' ? { limit: second, skip: first } : { limit: first, skip: second };
 }

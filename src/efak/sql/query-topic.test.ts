@@ -25,9 +25,9 @@ test('a query reads the records of a topic, and the audit log has it', async () 
     unread: [{ partition: 0, first: 0, end: 30, reason: 'limit' }],
   });
   const wrong = await query('select * from nothing');
-  expect([wrong.status, await wrong.json()]).toEqual([
+  expect([wrong.status, await wrong.json()]).toMatchObject([
     422,
-    { message: 'there is no topic nothing' },
+    { message: 'there is no topic nothing', code: 'noTopic', values: { topic: 'nothing' } },
   ]);
   const [, audited] = await efak.json<readonly AuditEntry[]>('GET', '/api/audit');
   expect(audited).toMatchObject({ username: 'admin', detail: sql, status: 200 });

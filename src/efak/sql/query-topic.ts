@@ -48,7 +48,7 @@ export async function queryTopic(cluster: QueriedCluster, sql: string): Promise<
   const query = compileQuery(sql);
   const { topic, where } = query;
   const partitions = await admin.partitions(topic);
-  if (partitions.length === 0) throw new SqlError(`there is no topic ${topic}`);
+  if (partitions.length === 0) throw new SqlError('noTopic', { topic });
   const decoder = new RecordDecoder(
     { topic, keyFormat: 'auto', valueFormat: 'auto' },
     cluster.registry,

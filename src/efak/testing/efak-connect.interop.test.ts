@@ -78,7 +78,7 @@ test.skipIf(reason !== '')(
     expect(await act('resume')).toBe(202);
     await withTask('RUNNING');
     expect([await act('restart', { task: 0 }), await act('restart')]).toEqual([202, 202]);
-    expect(await client.json(`${path}/nothing/pause`, {})).toEqual({
+    expect(await client.json(`${path}/nothing/pause`, {})).toMatchObject({
       message: expect.stringMatching(/HTTP 404: Unknown connector nothing/),
     });
     worker.kill('SIGKILL');

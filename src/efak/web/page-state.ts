@@ -25,7 +25,7 @@ const language = document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
 const courseTexts = document.querySelector<HTMLMetaElement>('meta[name=brokerlab-texts]');
 const ownTexts = JSON.parse(courseTexts?.content ?? '{}');
 export const text = textsWith(efakTexts, language, ownTexts);
-export const { errorWords, deliveryWords } = serverWordsIn(language, ownTexts);
+export const { problemWords, errorWords, deliveryWords } = serverWordsIn(language, ownTexts);
 if (courseTexts !== null) document.documentElement.lang = courseTexts.lang;
 const locale = language === 'zh' ? 'zh-CN' : 'en-GB';
 

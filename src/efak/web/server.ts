@@ -1,4 +1,5 @@
-import { errorWords, type Session, session } from './page-state.ts';
+import type { Problem } from '../errors/problem.ts';
+import { errorWords, problemWords, type Session, session } from './page-state.ts';
 
 export const retryMs = 1_000;
 /** A connection that is silent for this long is taken as broken. */
@@ -19,10 +20,11 @@ export async function call<T>(method: string, path: string, body?: object): Prom
       body: JSON.stringify(body),
     }),
   });
-  const answer = (await response.json()) as T & { message?: string };
+  const answer = (await response.json()) as T & Partial<Problem> & { message?: string };
   if (response.ok) return answer;
   if (response.status === 401) session.value = null;
-  throw new ServerError(errorWords(answer.message ?? `HTTP ${response.status}`));
+  const { code, values = {}, message = `HTTP ${response.status}` } = answer;
+  throw new ServerError(code === undefined ? errorWords(message) : problemWords({ code, values }));
 }
 
 /** Tries again until EFAK responds. It may be starting, or a proxy may have failed. */

@@ -1,5 +1,5 @@
 import { named } from '../../../ui/translate.ts';
-import { en } from './en/error.ts';
+import { errorMessages } from '../../errors/error-messages.ts';
 import { zh } from './zh/error.ts';
 
-export const errorTexts = named('efak.error', { en, zh });
+export const errorTexts = named('efak.error', { en: errorMessages, zh });

@@ -1,11 +1,14 @@
 import { type Catalogue, fill, textsWith } from '../../../ui/translate.ts';
+import { messageOf, type Problem } from '../../errors/problem.ts';
 import { deliveryTexts } from './delivery-texts.ts';
 import { errorTexts } from './error-texts.ts';
 
 type Messages = Readonly<Record<string, string>>;
 
-/** Translates the server's English messages. Names stay as they are, and so does a message that no catalogue knows. */
+/** Translates what the server reports. Names stay as they are, and so does a message that no catalogue knows. */
 export interface ServerWords {
+  problemWords(problem: Problem): string;
+  /** For messages without a code: those of Kafka, and those that the audit log has stored. */
   errorWords(message: string): string;
   deliveryWords(delivery: string): string;
 }
@@ -31,7 +34,8 @@ export function serverWordsIn(language: string, own: Messages = {}): ServerWords
     // The audit log stores a failed test delivery as an error.
     return found === undefined ? deliveryWords(message) : write(found, errors, errorWords);
   };
-  return { errorWords, deliveryWords };
+  const problemWords = (problem: Problem): string => messageOf(problem, errors, errorWords);
+  return { problemWords, errorWords, deliveryWords };
 }
 
 interface Recognised {

@@ -1,7 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { projectRoot } from '../../../testing/project-root.ts';
 import { textsByName } from '../../../ui/translate.ts';
 import { type AlertRule, messageOf, ruleKinds } from '../../alerts/alert-rule.ts';
 import { routes } from '../../api/efak-handler.ts';
@@ -54,18 +51,11 @@ test('stored alerts and deliveries are Chinese on the Chinese page', () => {
   );
 });
 
-test('every error that a route or a query throws is Chinese on the Chinese page', () => {
-  const folder = join(projectRoot, 'src', 'efak');
-  const messages = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /(?<!\.test)\.ts$/.test(name))
-    .flatMap((name) => {
-      const source = readFileSync(join(folder, name), 'utf8').replace(/\$\{[^{}]*\}/g, '7');
-      const thrown = source.matchAll(/new (?:Api|Sql|Rest)Error\(\s*(?:\d+,\s*)?(['"`])(.*?)\1/g);
-      return Array.from(thrown, ([, , message = '']) => message);
-    });
-  expect(messages.length).toBeGreaterThan(80);
-  const isEnglish = (message: string) => !/\p{Script=Han}/u.test(chinese.errorWords(message));
-  expect(messages.filter(isEnglish)).toEqual([]);
+test('an error is translated by its code, whatever its values look like', () => {
+  const cause = { code: 'partitionsChanged', values: { topic: 'a. Preview it', count: 2 } };
+  expect(chinese.problemWords({ code: 'notReset', values: { cause } })).toBe(
+    '未重设：a. Preview it 现在有 2 个分区。请重新预览',
+  );
 });
 
 test('a translated error keeps its names, and translates its cause', () => {

@@ -152,7 +152,9 @@ describe.skipIf(releases.some(([, kafka]) => 'reason' in kafka)).each(releases)(
           matched: 2,
           unread: [{ partition: 1, reason: 'no-leader' }],
         });
-        expect(await api('groups/billing/offsets', { topic: 'orders', to: 'latest' })).toEqual({
+        expect(
+          await api('groups/billing/offsets', { topic: 'orders', to: 'latest' }),
+        ).toMatchObject({
           message: 'orders-1 has no leader',
         });
       });

@@ -173,7 +173,7 @@ describe.skipIf('reason' in kafka)(
       await expect.poll(snapshot).toMatchObject({ state: 'answering', hiddenQuorum: 'denied' });
       expect(await api('topics/orders/messages')).toMatchObject({ matched: 3 });
       expect(await api('log-dirs')).toMatchObject([{ problem: 'CLUSTER_AUTHORIZATION_FAILED' }]);
-      expect(await api('topics/orders/records', { value: 'x' })).toEqual({
+      expect(await api('topics/orders/records', { value: 'x' })).toMatchObject({
         message: 'Not authorized to access topics: [orders]',
       });
       expect(log()).not.toContain('-secret');

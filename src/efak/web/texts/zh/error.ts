@@ -1,7 +1,7 @@
-import type { en } from '../en/error.ts';
+import type { errorMessages } from '../../../errors/error-messages.ts';
 import { kafkaErrorsZh } from './kafka-error.ts';
 
-export const zh: typeof en = {
+export const zh: typeof errorMessages = {
   noTopic: '主题 {topic} 不存在',
   noBroker: 'broker {broker} 不存在',
   noOffsets: '{group} 在 {topic} 上没有已提交的 offset',
@@ -119,4 +119,5 @@ export const zh: typeof en = {
   badFieldChoice: '{field} 应为以下之一：{choices}',
   expected: '应为 {expected}',
   ...kafkaErrorsZh,
+  serviceUnreachable: '无法访问 {host} 上的 {service}：{reason}',
 };

@@ -1,4 +1,4 @@
-import type { kafkaErrorsEn } from '../en/kafka-error.ts';
+import type { kafkaErrorsEn } from '../../../errors/kafka-messages.ts';
 
 export const kafkaErrorsZh: typeof kafkaErrorsEn = {
   topicsDenied: 'EFAK 的 Kafka 账号没有主题 {topics} 的权限。',

@@ -1,10 +1,10 @@
-import { kafkaErrorsEn } from './kafka-error.ts';
+import { kafkaErrorsEn } from './kafka-messages.ts';
 
 /**
- * The errors as the server writes them in the API and the audit log. `server-words.ts` recognises a message by the
- * first of these texts that matches it, so their wording and their order matter.
+ * The English message of each error code. The audit log stores these sentences, and `server-words.ts` recognises a
+ * stored one by the first text that matches it. So their wording and their order matter.
  */
-export const en = {
+export const errorMessages = {
   noTopic: 'there is no topic {topic}',
   noBroker: 'there is no broker {broker}',
   noOffsets: '{group} has no offsets for {topic}',
@@ -123,4 +123,5 @@ export const en = {
   badFieldChoice: '{field}: expected one of {choices}',
   expected: 'expected {expected}',
   ...kafkaErrorsEn,
+  serviceUnreachable: '{service} at {host}: {reason}',
 };
