@@ -109,7 +109,7 @@ test('only public routes respond without a session, and every other route checks
       method === 'GET' ? undefined : {},
     );
     const isOpen = access === 'public';
-    const isRefused = (await response.text()) === '{"message":"log in first"}';
+    const isRefused = (await response.text()).includes('"code":"notLoggedIn"');
     expect([method, path, isRefused]).toEqual([method, path, !isOpen]);
   }
   expect(roles.map((role) => isAtLeast(role, 'dev'))).toEqual([false, true, true]);

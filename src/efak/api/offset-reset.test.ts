@@ -84,8 +84,10 @@ test('a group with members is neither reset nor deleted, and the error says what
   const refusal = {
     message: 'nothing was changed, because billing has members. Stop its consumers first',
   };
-  expect(await efak.json('POST', offsets, { ...asked, plan, confirm: 'yes' })).toEqual(refusal);
-  expect(await efak.json('DELETE', offsets.replace('/offsets', ''))).toEqual(refusal);
+  expect(await efak.json('POST', offsets, { ...asked, plan, confirm: 'yes' })).toMatchObject(
+    refusal,
+  );
+  expect(await efak.json('DELETE', offsets.replace('/offsets', ''))).toMatchObject(refusal);
   await cluster.run(consumer.close());
   expect(await efak.json('POST', offsets, { ...asked, confirm: 'yes' })).toMatchObject([
     { offset: 0 },
