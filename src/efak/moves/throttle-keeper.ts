@@ -1,6 +1,7 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
+import { TaskQueue } from '../../base/task-queue.ts';
 import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
 import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
 import { groupedBy } from '../cluster/offset-questions.ts';
@@ -32,7 +33,7 @@ const leaderRate = 'leader.replication.throttled.rate';
  */
 export class ThrottleKeeper implements Disposable {
   readonly #ports: KeeperPorts;
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #changes = new TaskQueue();
   #timer: Disposable | undefined;
   #isDisposed = false;
   #lastProblem = '';
@@ -44,9 +45,7 @@ export class ThrottleKeeper implements Disposable {
 
   /** Runs one change of moves at a time. Otherwise a check could remove a throttle just before its move starts. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#turn.then(work);
-    this.#turn = result.catch(() => undefined);
-    return result;
+    return this.#changes.run(work);
   }
 
   /** Limits the bytes per second that each broker sends and receives for these moves. Call it in `inTurn`. */

@@ -1,6 +1,8 @@
 /// <reference path="./sql-js.d.ts" />
+
 import initSqlJs, { type Database, type SqlJs } from 'sql.js/dist/sql-wasm-browser.js';
 import { type FileSystem, readFile, writeFileAtomically } from '../../base/file-system.ts';
+import { TaskQueue } from '../../base/task-queue.ts';
 import {
   notSqliteError,
   type SqlDatabase,
@@ -21,7 +23,7 @@ export class SqliteDatabase implements SqlDatabase {
   readonly #path: string;
   readonly #database: Database;
   #isChanged = false;
-  #flushing: Promise<void> = Promise.resolve();
+  readonly #flushes = new TaskQueue();
 
   private constructor(files: FileSystem, path: string, database: Database) {
     this.#files = files;
@@ -64,10 +66,7 @@ export class SqliteDatabase implements SqlDatabase {
   }
 
   flush(): Promise<void> {
-    const flushed = this.#flushing.then(() => this.#save());
-    // Only this caller gets the failure. The next flush tries again.
-    this.#flushing = flushed.catch(() => undefined);
-    return flushed;
+    return this.#flushes.run(() => this.#save());
   }
 
   async #save(): Promise<void> {

@@ -1,5 +1,6 @@
 import { parseJson } from '../../base/parse-json.ts';
 import { sleep } from '../../base/scheduler.ts';
+import { TaskQueue } from '../../base/task-queue.ts';
 import { Admin, specialTimestamps } from '../client/admin/admin.ts';
 import { ConfigAdmin } from '../client/admin/config-admin.ts';
 import { BrokerError, ClientError, TimeoutError } from '../client/connection/client-errors.ts';
@@ -28,7 +29,7 @@ export class KafkaStore {
   readonly #admin: Admin;
   readonly #consumer: Consumer;
   readonly #partition: { readonly topic: string; readonly partition: number };
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #writes = new TaskQueue();
   /** Why the topic is no longer read. */
   #failure: unknown;
 
@@ -61,9 +62,7 @@ export class KafkaStore {
     // Producers register their schema at each start. That needs no transaction.
     const { changes, response } = decide(this.state);
     if (changes.length === 0) return response;
-    const written = this.#writing.then(() => this.#commit(decide));
-    this.#writing = written.catch(() => undefined);
-    return await written;
+    return await this.#writes.run(() => this.#commit(decide));
   }
 
   /** Waits until `state` has everything that is committed, and at least the records before `offsetMin`. */

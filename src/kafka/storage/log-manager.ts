@@ -4,6 +4,7 @@ import { FileError, type FileSystem } from '../../base/file-system.ts';
 import type { Logger, LogLevel } from '../../base/logger.ts';
 import { directoryName } from '../../base/paths.ts';
 import type { Random } from '../../base/random.ts';
+import { TaskQueue } from '../../base/task-queue.ts';
 import type { CompressionCodecs } from '../protocol/records/compression.ts';
 import { completeLog, createLog, FolderTakenError } from './create-log.ts';
 import { DeletedLogs } from './deleted-logs.ts';
@@ -75,7 +76,8 @@ export class LogManager {
   /** Log directories whose checkpoints may still have the offsets of a deleted log. */
   readonly #staleDirs = new Set<string>();
   readonly #deleted: DeletedLogs;
-  #checkpoints: Promise<void> = Promise.resolve();
+  /** Checkpoints are written one at a time, because they share temporary files. */
+  readonly #checkpoints = new TaskQueue();
   #previousBrokerEpoch = -1;
   #isShutDown = false;
 
@@ -228,7 +230,7 @@ export class LogManager {
     this.#isShutDown = true;
     this.#log('INFO', 'Shutting down.');
     this.#staleDirs.clear();
-    await this.#checkpoints;
+    await this.#checkpoints.idle();
     await this.#deleted.abandon();
     for (const logDir of this.liveLogDirs) await this.#close(logDir, brokerEpoch);
     this.#log('INFO', 'Shutdown complete.');
@@ -264,7 +266,7 @@ export class LogManager {
 
   /** Removes deleted logs from the checkpoints. After a crash, a new log of the same name would get their offsets. */
   #forgetDeleted(logDir: string): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#checkpoints.run(async () => {
       if (!this.#staleDirs.delete(logDir)) return;
       try {
         await writeCheckpoints(this.#options.files, logDir, this.#logsIn(logDir));
@@ -349,18 +351,11 @@ export class LogManager {
   #checkpoint(
     write: (files: FileSystem, logDir: string, logs: readonly PartitionLog[]) => Promise<void>,
   ): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#checkpoints.run(async () => {
       for (const logDir of this.#liveDirs) {
         await this.#attempt(logDir, () => write(this.#options.files, logDir, this.#logsIn(logDir)));
       }
     });
-  }
-
-  /** Writes checkpoints one at a time, because they share temporary files. */
-  #inTurn(write: () => Promise<void>): Promise<void> {
-    const done = this.#checkpoints.then(write);
-    this.#checkpoints = done.catch(() => {});
-    return done;
   }
 
   /** Runs work in a live directory and handles its disk errors. Returns whether it succeeded. */

@@ -7,6 +7,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
+import { TaskQueue } from '../../base/task-queue.ts';
 import type { VirtualFiles } from '../runtime/kernel/virtual-files.ts';
 import { homeFolder } from '../runtime/lab-paths.ts';
 
@@ -26,7 +27,7 @@ export class HomeMirror {
   readonly #root: string;
   /** As of the last copy, by the path on the machine. */
   readonly #stamps = new Map<string, Stamps>();
-  #syncing: Promise<void> = Promise.resolve();
+  readonly #syncs = new TaskQueue();
 
   constructor(files: VirtualFiles, root: string) {
     this.#files = files;
@@ -40,9 +41,7 @@ export class HomeMirror {
 
   /** Copies changes in both directions. If both sides have changed a file, the machine's version wins. */
   sync(): Promise<void> {
-    const sync = () => this.#sync();
-    this.#syncing = this.#syncing.then(sync, sync);
-    return this.#syncing;
+    return this.#syncs.run(() => this.#sync());
   }
 
   async #sync(): Promise<void> {

@@ -2,6 +2,7 @@ import type { Clock } from '../../../base/clock.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import type { Logger } from '../../../base/logger.ts';
 import type { Scheduler } from '../../../base/scheduler.ts';
+import { TaskQueue } from '../../../base/task-queue.ts';
 import { GroupError } from '../../coordinator/group/consumer/group-error.ts';
 import {
   noShareState,
@@ -63,7 +64,7 @@ export class SharePartition implements PartitionWatcher, Disposable {
   #stateEpoch = 0;
   #records = new InFlightRecords(noShareState);
   #lockTimer: { readonly atMs: number; readonly timer: Disposable } | undefined;
-  #lastFetch: Promise<unknown> = Promise.resolve();
+  readonly #fetches = new TaskQueue();
   /** The last call to the persister. It never rejects. */
   #stored: Promise<void>;
   #isWriteQueued = false;
@@ -93,9 +94,7 @@ export class SharePartition implements PartitionWatcher, Disposable {
 
   /** Acquires records, if any are available. Fetches take turns, so that each reads other records. Rejects with GroupError. */
   fetch(member: FetchingMember, limits: FetchLimits): Promise<Delivery | undefined> {
-    const fetched = this.#lastFetch.then(() => this.#fetch(member, limits));
-    this.#lastFetch = fetched.then(ignore, ignore);
-    return fetched;
+    return this.#fetches.run(() => this.#fetch(member, limits));
   }
 
   /** Takes effect at once, and resolves when the new state is stored. Rejects with GroupError. */
@@ -286,5 +285,3 @@ export class SharePartition implements PartitionWatcher, Disposable {
     for (const [wake] of inTurn) wake();
   }
 }
-
-function ignore(): void {}
