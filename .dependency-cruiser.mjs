@@ -62,6 +62,7 @@ const inKafka = (...names) => names.map((name) => `kafka/${name}`);
 const never = {
   site: inKafka('tools', 'broker', 'storage', 'coordinator', 'controller', 'raft'),
   class: ['course/drills', 'kafka/tools'],
+  'lab/runtime': ['course/drills'],
   'lab/shell': ['course', 'streams', 'efak', 'kafka'],
   'course/model': ['kafka', 'ui'],
   streams: inKafka('tools', 'broker', 'registry'),

@@ -1,8 +1,9 @@
+import { servicePath } from '../model/service-paths.ts';
 import * as brokers from './faults/broker-faults.ts';
 import * as consumers from './faults/consumer-faults.ts';
 import type { Fault, FaultOf } from './faults/fault.ts';
 import * as producers from './faults/producer-faults.ts';
-import { checkPath, servicePath } from './places.ts';
+import { checkPath } from './places.ts';
 import { type Scene, sceneOf } from './scene.ts';
 import { type FaultId, faultIdOf } from './seed.ts';
 import { systemFiles } from './system.ts';

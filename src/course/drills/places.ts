@@ -10,11 +10,6 @@ export const clientServers = serversOn(9092);
 /** The brokers' own listener. The setup and the checks use it, because a fault may break the other one. */
 export const internalServers = serversOn(9094);
 
-export const unitFolder = '/usr/lib/svc/units';
-export const servicePath = '/usr/lib/svc/service';
-export const unitPath = (service: string): string => `${unitFolder}/${service}`;
-export const configPath = (service: string): string => `/etc/${service}.properties`;
-export const logPath = (service: string): string => `/var/log/${service}.log`;
 export const dataFolder = (service: string): string => `/var/lib/${service}`;
 /** A producer's records, one a line. It writes each record here before it sends it. */
 export const journalPath = (service: string): string => `${dataFolder(service)}/journal`;

@@ -1,17 +1,16 @@
+import { configPath, unitPath } from '../model/service-paths.ts';
 import type { Fault, ServiceChanges, Settings } from './faults/fault.ts';
 import { on, tool } from './faults/fault.ts';
 import {
   appMachine,
   checkPath,
   clientServers,
-  configPath,
   drillFolder,
   factsPath,
   internalServers,
   ledgerPath,
   machineOf,
   nodeIds,
-  unitPath,
 } from './places.ts';
 import type { Scene } from './scene.ts';
 

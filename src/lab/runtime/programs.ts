@@ -1,5 +1,4 @@
 import type { Program } from '../../base/program.ts';
-import { drillPrograms } from '../../course/drills/programs/programs.ts';
 import { type EfakHost, labHost } from '../../efak/programs/efak-host.ts';
 import { efakPrograms } from '../../efak/programs/programs.ts';
 import { programs as kafkaPrograms } from '../../kafka/tools/programs.ts';
@@ -17,7 +16,6 @@ const efakHost: EfakHost = {
 export const programs: ProgramRegistry = new Map([
   ...Object.entries(kafkaPrograms),
   ...Object.entries(efakPrograms(efakHost)),
-  ...Object.entries(drillPrograms),
   ['bash', loadShell],
   ['sh', loadShell],
   ['cluster-watcher', async () => (await import('./cluster-watcher-program.ts')).clusterWatcher],
@@ -25,6 +23,7 @@ export const programs: ProgramRegistry = new Map([
   ['state-sampler', async () => (await import('./topic-watcher-program.ts')).stateSampler],
   ['drawing-watcher', async () => (await import('./topic-watcher-program.ts')).drawingWatcher],
   ['checker', async () => (await import('./checker-program.ts')).checker],
+  ['svc', async () => (await import('./systemd/svc.ts')).svc],
   ['systemctl', async () => (await import('./systemd/systemctl.ts')).systemctl],
   ['journalctl', async () => (await import('./systemd/journalctl.ts')).journalctl],
   ['systemd-executor', async () => (await import('./systemd/executor.ts')).executor],

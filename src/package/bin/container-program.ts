@@ -4,7 +4,7 @@ import { nodeCompression } from '../../base/host/nodejs/node-compression.ts';
 import { onThreadStart } from '../../lab/container/process-threads.ts';
 import { runNamedProgram } from '../../lab/runtime/process/run-program.ts';
 import { workerContext } from '../../lab/runtime/process/worker-context.ts';
-import { programs } from '../../lab/runtime/programs.ts';
+import { sitePrograms } from '../../site/lab/site-programs.ts';
 
 /** The page mounts the archive next to the kernel's directory. */
 const jq = async () =>
@@ -15,7 +15,7 @@ const jq = async () =>
 onThreadStart((start, onUncaught) =>
   runNamedProgram(
     workerContext(start, nodeCompression),
-    new Map([...programs, ['jq', jq]]),
+    new Map([...sitePrograms, ['jq', jq]]),
     onUncaught,
   ),
 );

@@ -19,7 +19,10 @@ const labTypes = virtualModule('virtual:lab-types', () => {
  * the code that most commands share is in a few files. Each takes the imports that no earlier one has.
  */
 const workerChunks = [
-  { name: 'process', test: /src.(base.[\w-]+|lab.runtime.process.process-worker)\.ts$/ },
+  {
+    name: 'process',
+    test: /src.(base.[\w-]+|lab.runtime.process.process-worker|site.lab.site-programs)\.ts$/,
+  },
   { name: 'codecs', test: /src.kafka.protocol.records.portable-codecs\.ts$/ },
   { name: 'kafka-client', test: /src.kafka.client.admin.admin\.ts$/ },
   { name: 'kafka-tool', test: /src.kafka.tools.*\W(admin|jopt)-tool\.ts$/ },
@@ -46,7 +49,7 @@ export function sourceConfig(): UserConfig {
         'src/site/islands/{lesson,page}.ts',
         'src/site/{playground/connect-playground.ts,drills/connect-drill.tsx,transfer/transfer-view.tsx}',
         'src/lab/runtime/*-worker.ts',
-        'src/site/lab/editor/*-worker.ts',
+        'src/site/lab/**/*-worker.ts',
         // Astro adds every `.tsx` file, but EFAK's page has a build of its own.
         '!**/src/efak/**',
       ],

@@ -5,8 +5,8 @@ import {
   showNextRecord,
   tool,
 } from '../../course/drills/faults/fault.ts';
-import { configPath } from '../../course/drills/places.ts';
 import type { Scene } from '../../course/drills/scene.ts';
+import { configPath } from '../../course/model/service-paths.ts';
 import type { DrillTexts } from '../i18n/drill-texts.ts';
 
 export interface ChecklistItem {

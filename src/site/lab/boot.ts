@@ -33,8 +33,7 @@ export async function bootSandbox(wish: Runtime, wanted: BootOptions): Promise<S
 }
 
 export async function loadProvider(kind: Runtime): Promise<SandboxProvider> {
-  if (kind === 'in-tab')
-    return (await import('../../lab/runtime/in-tab-provider.ts')).inTabProvider;
+  if (kind === 'in-tab') return (await import('./in-tab-provider.ts')).inTabProvider;
   const { webContainerProvider } = await import('../../lab/runtime/web-container-provider.ts');
   return webContainerProvider(course.webContainerApiKey);
 }

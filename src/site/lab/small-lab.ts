@@ -1,6 +1,6 @@
-import { inTabProvider } from '../../lab/runtime/in-tab-provider.ts';
 import type { SandboxProcess } from '../../lab/runtime/provider.ts';
 import { execIn } from './exec.ts';
+import { inTabProvider } from './in-tab-provider.ts';
 import { endWithPage } from './saving/end-with-page.ts';
 import { producerCommand, readerCommand, smallLabTopic } from './small-lab-commands.ts';
 

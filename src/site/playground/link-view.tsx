@@ -71,7 +71,7 @@ function SharedView({ lab }: { lab: SharedLab }): VNode {
 function useCanRun(): boolean | undefined {
   const [canRun, setCanRun] = useState<boolean | undefined>(undefined);
   useEffect(() => {
-    import('../../lab/runtime/in-tab-provider.ts')
+    import('../lab/in-tab-provider.ts')
       .then(({ inTabProvider }) => inTabProvider.canConfine())
       .then(setCanRun, () => setCanRun(false));
   }, []);

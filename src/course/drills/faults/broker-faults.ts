@@ -1,5 +1,6 @@
 import { consumerOffsetsTopic } from '../../../kafka/protocol/internal-topics.ts';
-import { configPath, internalServers, logPath, machineOf } from '../places.ts';
+import { configPath, logPath } from '../../model/service-paths.ts';
+import { internalServers, machineOf } from '../places.ts';
 import {
   describeTopic,
   type FaultOf,

@@ -1,4 +1,5 @@
-import { clientServers, configPath, machineOf } from '../places.ts';
+import { configPath } from '../../model/service-paths.ts';
+import { clientServers, machineOf } from '../places.ts';
 import {
   describeGroup,
   describeTopic,

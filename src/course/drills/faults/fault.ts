@@ -1,4 +1,5 @@
-import { clientServers, configPath, journalPath, machineOf } from '../places.ts';
+import { configPath } from '../../model/service-paths.ts';
+import { clientServers, journalPath, machineOf } from '../places.ts';
 import type { Scene } from '../scene.ts';
 
 export type Settings = Readonly<Record<string, string | number | boolean>>;

@@ -1,4 +1,5 @@
-import { clientServers, configPath, journalPath, machineOf, sentPath } from '../places.ts';
+import { configPath } from '../../model/service-paths.ts';
+import { clientServers, journalPath, machineOf, sentPath } from '../places.ts';
 import {
   describeGroup,
   describeTopic,

@@ -1,7 +1,8 @@
 import { formatLogTime } from '../../../base/log-time.ts';
 import type { Program } from '../../../base/program.ts';
 import { clientPorts, readSettings, runTool } from '../../../kafka/tools/tool.ts';
-import { configPath, dataFolder, unitPath } from '../places.ts';
+import { configPath, unitPath } from '../../model/service-paths.ts';
+import { dataFolder } from '../places.ts';
 import { runConsumer } from './consumer-service.ts';
 import { runImport } from './import-service.ts';
 import { runProducer } from './producer-service.ts';

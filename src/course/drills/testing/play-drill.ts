@@ -1,5 +1,6 @@
 import { programs as kafkaPrograms } from '../../../kafka/tools/programs.ts';
 import { journalctl } from '../../../lab/runtime/systemd/journalctl.ts';
+import { svc } from '../../../lab/runtime/systemd/svc.ts';
 import { systemctl } from '../../../lab/runtime/systemd/systemctl.ts';
 import { VirtualLab, virtualKafkaHome } from '../../../lab/testing/virtual-lab.ts';
 import { CheckSession } from '../../model/checks/check-session.ts';
@@ -16,7 +17,10 @@ const lookEveryMs = 3000;
 
 const programs = Object.fromEntries([
   ...Object.entries(kafkaPrograms).map(([name, load]) => [`${virtualKafkaHome}/bin/${name}`, load]),
-  ...Object.entries(drillExecutables).map(([path, name]) => [path, drillPrograms[name]]),
+  ...Object.entries(drillExecutables).map(([path, name]) => [
+    path,
+    name === 'svc' ? async () => svc : drillPrograms[name],
+  ]),
   ['/usr/bin/systemctl', async () => systemctl],
   ['/usr/bin/journalctl', async () => journalctl],
 ]);

@@ -1,7 +1,7 @@
 import type { ByteSink, ProgramContext } from '../../../base/program.ts';
-import { logPath } from '../../../course/drills/places.ts';
+import { logPath } from '../../../course/model/service-paths.ts';
 import { formatDate } from '../../shell/format/date-format.ts';
-import { drillServices } from './drill-units.ts';
+import { svcServices } from './svc-units.ts';
 
 // The journal is one text file per unit. A line is `MILLISECONDS SOURCE: MESSAGE`.
 
@@ -71,7 +71,7 @@ export class JournalReader {
     const entries = [...texts.join('').matchAll(/^(\d+) (\S+): (.*)/gm)].map(
       ([, atMs, source = '', message = '']) => ({ atMs: Number(atMs), source, message }),
     );
-    const services = (await drillServices(this.#ctx.files)).filter(
+    const services = (await svcServices(this.#ctx.files)).filter(
       (name) => units.length === 0 || units.includes(`${name}.service`),
     );
     const logs = await Promise.all(services.map((name) => this.#readLog(name)));

@@ -1,5 +1,5 @@
 import { type FileSystem, readTextFile } from '../../../base/file-system.ts';
-import { drillServices, drillUnitText } from './drill-units.ts';
+import { svcServices, svcUnitText } from './svc-units.ts';
 
 export const unitDirectories = [
   '/etc/systemd/system',
@@ -31,12 +31,12 @@ export class UnitFile {
   readonly path: string;
   readonly text: string;
   /** The service's name for `svc`, if the unit was generated for a drill. */
-  readonly drillService: string | undefined;
+  readonly svcService: string | undefined;
   readonly warnings: string[] = [];
   readonly #settings = new Map<string, readonly string[]>();
 
-  constructor(name: string, path: string, text: string, drillService?: string) {
-    this.drillService = drillService;
+  constructor(name: string, path: string, text: string, svcService?: string) {
+    this.svcService = svcService;
     this.name = name;
     this.path = path;
     this.text = text;
@@ -54,9 +54,9 @@ export class UnitFile {
   }
 
   static async find(files: FileSystem, name: string): Promise<UnitFile | undefined> {
-    const service = (await drillServices(files)).find((each) => unitName(each) === name);
+    const service = (await svcServices(files)).find((each) => unitName(each) === name);
     if (service !== undefined)
-      return new UnitFile(name, 'generated from svc', drillUnitText(service), service);
+      return new UnitFile(name, 'generated from svc', svcUnitText(service), service);
     for (const path of unitDirectories.map((directory) => `${directory}/${name}`)) {
       if ((await files.stat(path))?.kind === 'file')
         return new UnitFile(name, path, await readTextFile(files, path));

@@ -1,9 +1,9 @@
 import type { ProgramContext } from '../../../base/program.ts';
 import { sleep } from '../../../base/scheduler.ts';
-import { start, stop } from '../../../course/drills/programs/svc.ts';
 import { ToolError } from '../../shell/commands/support/tool.ts';
-import { drillServices } from './drill-units.ts';
 import { journalDirectory, journalPath } from './journal.ts';
+import { start, stop } from './svc.ts';
+import { svcServices } from './svc-units.ts';
 import { UnitFile, unitDirectories, unitName } from './unit-file.ts';
 import { executorOf, executorPath, readState } from './unit-state.ts';
 
@@ -20,7 +20,7 @@ export async function startUnit(
   const { name, problem } = unit;
   if (visited.has(name)) return;
   visited.add(name);
-  if (unit.drillService !== undefined) return void (await start(ctx, unit.drillService));
+  if (unit.svcService !== undefined) return void (await start(ctx, unit.svcService));
   if (problem !== undefined)
     throw new ToolError(`Unit ${name} has a bad unit file setting. ${problem}`);
   const startOther = async (other: string) => {
@@ -62,7 +62,7 @@ export async function stopUnit(
   unit: UnitFile,
   visited = new Set<string>(),
 ): Promise<readonly UnitFile[]> {
-  if (unit.drillService !== undefined) await stop(ctx, unit.drillService, 'SIGTERM');
+  if (unit.svcService !== undefined) await stop(ctx, unit.svcService, 'SIGTERM');
   const pid = await executorOf(ctx, unit.name);
   if (pid === undefined || visited.has(unit.name)) return [];
   visited.add(unit.name);
@@ -86,7 +86,7 @@ export async function allUnits({ files }: ProgramContext): Promise<readonly Unit
       .flat()
       .map(({ name }) => name)
       .filter((name) => name.endsWith('.service'))
-      .concat((await drillServices(files)).map(unitName)),
+      .concat((await svcServices(files)).map(unitName)),
   );
   const units = await Promise.all([...names].sort().map((name) => UnitFile.find(files, name)));
   return units.filter((unit) => unit !== undefined);

@@ -1,7 +1,7 @@
 import { readTextFile, writeFileAtomically } from '../../../base/file-system.ts';
 import { parseJson } from '../../../base/parse-json.ts';
 import type { ProgramContext } from '../../../base/program.ts';
-import { pidOf } from '../../../course/drills/programs/svc.ts';
+import { pidOf } from './svc.ts';
 import type { UnitFile } from './unit-file.ts';
 
 export const executorPath = '/usr/lib/systemd/systemd-executor';
@@ -45,10 +45,10 @@ export async function executorOf(ctx: ProgramContext, unit: string): Promise<num
 
 export async function readState(
   ctx: ProgramContext,
-  { name: unit, drillService }: UnitFile,
+  { name: unit, svcService }: UnitFile,
 ): Promise<UnitState> {
-  if (drillService !== undefined) {
-    const mainPid = await pidOf(ctx, drillService);
+  if (svcService !== undefined) {
+    const mainPid = await pidOf(ctx, svcService);
     return { sub: mainPid === undefined ? 'dead' : 'running', mainPid };
   }
   const executorPid = await executorOf(ctx, unit);

@@ -5,9 +5,14 @@ import {
   type Signal,
 } from '../../../base/program.ts';
 import { sleep } from '../../../base/scheduler.ts';
+import {
+  configPath,
+  logPath,
+  servicePath,
+  unitFolder,
+} from '../../../course/model/service-paths.ts';
 import { kafkaHomeOf } from '../../../kafka/tools/server-log.ts';
 import { runTool, type ToolOutput, terse } from '../../../kafka/tools/tool.ts';
-import { configPath, logPath, servicePath, unitFolder } from '../places.ts';
 
 const usage = `usage: svc status              the services of this machine, with their files
        svc start SERVICE...    start them in the background
