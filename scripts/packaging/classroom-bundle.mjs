@@ -20,7 +20,8 @@ await bundleEntries(join(folder, 'server'), { serve: 'src/package/bin/serve.ts' 
 cpSync(join(root, 'dist'), join(folder, 'dist'), { recursive: true });
 for (const name of ['LICENSE', 'NOTICE']) copyFileSync(join(root, name), join(folder, name));
 copyFileSync(join(root, 'docs', 'CLASSROOM.md'), join(folder, 'README.md'));
-copyFileSync(join(root, 'docs', 'ASSIGNMENTS.md'), join(folder, 'ASSIGNMENTS.md'));
+for (const name of ['ASSIGNMENTS.md', 'HOSTING.md', 'LIMITS.md'])
+  copyFileSync(join(root, 'docs', name), join(folder, name));
 
 const isWindows = process.platform === 'win32';
 const node = isWindows ? 'node.exe' : 'node';

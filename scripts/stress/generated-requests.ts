@@ -1,5 +1,5 @@
 // `npm run fuzz:requests [-- --count N --seed N --scene N --home FOLDER]` sends generated requests to
-// our broker and to Apache Kafka 3.8.0, and prints the differences that the manual does not list.
+// our broker and to Apache Kafka 3.8.0, and prints the differences that are not deliberate.
 // `--scene` repeats one scene of a run. `--home` names the `sandboxes/kafka` of another build.
 import { parseArgs } from 'node:util';
 import {
@@ -38,11 +38,11 @@ const ours = await play(plans, processNode(brokerlabIn(values.home)));
 const theirs = await play(plans, processNode(apacheKafkaLauncher(apache)));
 const { comparedCount, deliberate, unexplained } = compare(ours, theirs);
 for (const difference of unexplained) console.log(formatDifference(difference));
-for (const [{ manual }, count] of deliberate) console.log(`${count} times: ${manual}`);
+for (const [{ description }, count] of deliberate) console.log(`${count} times: ${description}`);
 const sentCount = Object.values(ours).flat().length;
 const seconds = Math.round((performance.now() - startedAt) / 1_000);
 console.log(
   `${sentCount} requests (seed ${values.seed}) in ${seconds} s: ${comparedCount} compared, ` +
-    `${unexplained.length} differences that the manual does not list`,
+    `${unexplained.length} differences that are not deliberate`,
 );
 process.exitCode = unexplained.length === 0 ? 0 : 1;

@@ -32,7 +32,7 @@ const listeners = [{ name: 'X', host: 'localhost', port: 29093, securityProtocol
 
 /**
  * Each case has a pattern and requests. The broker's response to the last request must match the pattern.
- * The patterns follow Apache Kafka 3.8.0, except where docs/DIFFERENCES.md lists a difference.
+ * The patterns follow Apache Kafka 3.8.0, except where `deliberate-differences.ts` lists a difference.
  */
 const cases: Readonly<Record<string, readonly [RegExp, ...Request[]]>> = {
   'a commit of unknown partitions creates no group': [/"Dead"/, ['OffsetCommit v8', { ...group, topics: orders(9) }], describeGroup],

@@ -6,7 +6,7 @@ import { launchChromium } from '../../testing/browser/chromium.ts';
 import { examplesIn, packTarball, UserProject } from '../testing/user-project.ts';
 
 const site = new UserProject();
-const examples = examplesIn('EMBEDDING.md');
+const examples = examplesIn('WRITING.md', '## A lab in your own site');
 const config = examples['astro.config.mjs'];
 const built = (path) => readFileSync(join(site.folder, 'dist', path), 'utf8');
 const code = '\n```js\nconst price = 12;\n```\n';

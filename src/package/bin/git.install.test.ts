@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { projectRoot } from '../../testing/project-root.ts';
-import { examplesIn, packTarball, UserProject } from '../testing/user-project.ts';
+import { guideCourse, packTarball, UserProject } from '../testing/user-project.ts';
 
 async function install(source) {
   const project = new UserProject();
@@ -25,7 +25,7 @@ test('an install from git has the same command and entries as the tarball, and c
   await fromGit.start(`brokerlab kafka --port ${await freePort()}`, /runs at/);
   await fromGit.run('brokerlab new course');
   const course = new UserProject(join(fromGit.folder, 'course'));
-  course.write(examplesIn('WRITING.md'));
+  course.write(guideCourse());
   await course.run('npm install zod@4');
   expect(await course.run('brokerlab check 01-basics')).toContain(' passed, 0 failed');
 });

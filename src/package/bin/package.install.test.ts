@@ -9,7 +9,7 @@ import { startStandIn } from '../../lab/testing/web-container/stand-in.ts';
 import { launchChromium } from '../../testing/browser/chromium.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 import { licencesFile } from '../integration/licences.ts';
-import { examplesIn, packTarball, UserProject } from '../testing/user-project.ts';
+import { examplesIn, guideCourse, packTarball, UserProject } from '../testing/user-project.ts';
 
 const project = new UserProject();
 const course = new UserProject();
@@ -96,6 +96,32 @@ test('asking a stop script for help stops nothing', async () => {
     expect(await project.run(`brokerlab ${words}`)).toMatch(/^Usage: brokerlab \w+-server-stop\n/);
 });
 
+/** CommonJS, so that jest needs no configuration. */
+const streamsUnderJest = `const { startKafka } = require('brokerlab/kafka');
+const { Consumed, KafkaStreams, Serdes, StreamsBuilder } = require('brokerlab/streams');
+const { Kafka } = require('kafkajs');
+
+test('a stream reads an order', async () => {
+  const broker = await startKafka({ topics: [{ name: 'orders' }] });
+  const producer = new Kafka({ brokers: [broker.bootstrapServers] }).producer();
+  await producer.connect();
+  await producer.send({ topic: 'orders', messages: [{ value: 'tea' }] });
+  await producer.disconnect();
+
+  const builder = new StreamsBuilder();
+  const orders = builder.stream('orders', Consumed.with(Serdes.String(), Serdes.String()));
+  const first = new Promise((resolve) => orders.foreach((key, value) => resolve(value.toUpperCase())));
+  const streams = new KafkaStreams(builder.build(), {
+    'application.id': 'upper',
+    'bootstrap.servers': broker.bootstrapServers,
+  });
+  await streams.start();
+  expect(await first).toBe('TEA');
+  await streams.close();
+  await broker.stop();
+}, 30_000);
+`;
+
 test('the manual’s tests pass under node:test, vitest and jest, and the package passes strict checks', async () => {
   const other = anotherProject();
   await other.run(
@@ -104,6 +130,7 @@ test('the manual’s tests pass under node:test, vitest and jest, and the packag
   const examples = examplesIn('PACKAGE.md');
   other.write({
     ...examples,
+    'upper.test.js': streamsUnderJest,
     'vitest.test.mjs': examples['order.test.mjs'].replace('node:test', 'vitest'),
     'types.mts':
       "export * from 'brokerlab/kafka'; export * from 'brokerlab/streams'; export { default } from 'brokerlab/astro';",
@@ -175,7 +202,7 @@ test('the development server runs a lesson that is added later, with its picture
 });
 
 test('a new course with the guide’s lesson passes its check, and works below a path on a file server, also offline', async () => {
-  const examples = examplesIn('WRITING.md');
+  const examples = guideCourse();
   const lab = 'lessons/01-basics/02-keys/lab.yaml';
   course.write({ ...examples, [lab]: examples[lab].replace('kafka-topics.sh', 'kafka-topic.sh') });
   expect(await course.run('npm run build', 1)).toMatch(

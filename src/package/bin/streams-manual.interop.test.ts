@@ -10,5 +10,5 @@ test('the examples of docs/STREAMS.md pass their tests', () => {
     timeout: 100_000,
   });
   expect(status, stdout).toBe(0);
-  expect(stdout).toMatch(/pass 4\b/);
+  expect(stdout).toMatch(/pass 3\b/);
 });

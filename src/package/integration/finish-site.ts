@@ -11,6 +11,7 @@ export function finishSite(dist: string, project: CourseProject): void {
   const { base, usesPackage } = project;
   if (usesPackage) copyBuiltWorkers(dist, project.cache);
   cpSync(join(packageRoot, 'public'), dist, { recursive: true, force: false });
+  cpSync(join(packageRoot, 'NOTICE'), join(dist, 'NOTICE'), { force: false });
   const paths = readdirSync(dist, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .sort();

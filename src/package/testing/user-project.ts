@@ -80,13 +80,22 @@ export async function packTarball(): Promise<string> {
   return output.trim().split('\n').at(-1)!;
 }
 
-/** Returns the files that a page of the manual shows: each block of code that follows a line with only its name. */
-export function examplesIn(page: string): Readonly<Record<string, string>> {
-  const text = readFileSync(join(projectRoot, 'docs', page), 'utf8');
+/** Returns the files that a part of the manual shows: each block of code that follows a line with only its name. */
+export function examplesIn(page: string, from = '', to?: string): Readonly<Record<string, string>> {
+  const whole = readFileSync(join(projectRoot, 'docs', page), 'utf8');
+  const text = whole.slice(whole.indexOf(from), to === undefined ? undefined : whole.indexOf(to));
   return Object.fromEntries(
     [...text.matchAll(/^`([^`\n]+)`:\n\n```\w+\n(.*?)^```/gms)].map(([, name, code]) => [
       name,
       code,
     ]),
   );
+}
+
+/** Returns the files of the course that the manual builds for authors. */
+export function guideCourse(): Readonly<Record<string, string>> {
+  return {
+    ...examplesIn('WRITING.md', '', '## A lab in your own site'),
+    ...examplesIn('LESSONS.md'),
+  };
 }

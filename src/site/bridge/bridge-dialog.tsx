@@ -1,10 +1,10 @@
-import { course } from 'virtual:brokerlab/course';
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { fill } from '../../ui/translate.ts';
 import { bridgeTexts } from '../i18n/bridge-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
+import { ManualLink } from '../manual/manual-link.tsx';
 import { isConfined } from '../playground/confinement.ts';
 import { siteUrl } from '../site-url.ts';
 import type { BridgeLink } from './bridge-link.ts';
@@ -30,15 +30,7 @@ export function BridgeDialog({ link, close }: { link: BridgeLink; close(): void 
         </button>
       </header>
       {isConfined() ? <p role="alert">{text.confined}</p> : body}
-      {course.hasManual && (
-        <a
-          href={siteUrl(lang === 'zh' ? 'manual/java-zh/' : 'manual/java/')}
-          target="_blank"
-          rel="noopener"
-        >
-          {text.manual}
-        </a>
-      )}
+      <ManualLink topic="java">{text.manual}</ManualLink>
     </div>
   );
 }
@@ -80,7 +72,12 @@ function PairingSteps({ link }: { link: BridgeLink }): VNode {
         </li>
       </ol>
       {state.kind === 'connecting' && <p role="status">{text.connecting}</p>}
-      {state.kind === 'off' && state.problem && <p role="alert">{text[state.problem]}</p>}
+      {state.kind === 'off' && state.problem && (
+        <div>
+          <p role="alert">{text[state.problem]}</p>
+          <ManualLink topic="bridgeTrouble">{text.troubleshooting}</ManualLink>
+        </div>
+      )}
     </>
   );
 }

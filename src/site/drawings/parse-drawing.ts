@@ -13,7 +13,7 @@ export class DrawingError extends Error {
   override readonly name = 'DrawingError';
 }
 
-/** Reads the text of a `<Drawing>`. docs/WRITING.md has its form. Throws DrawingError. */
+/** Reads the text of a `<Drawing>`. docs/LESSONS.md has its form. Throws DrawingError. */
 export function parseDrawing(source: string): Drawing {
   const columns: (Box & { rows: Row[] })[][] = [[]];
   let legend: readonly Cell[] = [];

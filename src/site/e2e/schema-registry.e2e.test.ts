@@ -9,8 +9,8 @@ test('the manual’s example runs in the playground, and its schema survives kil
   const { page } = await site.open('/en/playground/');
   await page.evaluate('lab.start()');
   const run = async (script) => (await page.evaluate(`lab.exec(${JSON.stringify(script)})`)).stdout;
-  const [, example] = /```sh\n(.*?)```/s.exec(
-    readFileSync(`${projectRoot}/docs/SCHEMAS.md`, 'utf8'),
+  const [, example] = /## The schema registry.*?```sh\n(.*?)```/s.exec(
+    readFileSync(`${projectRoot}/docs/PACKAGE.md`, 'utf8'),
   );
   expect(await run(example)).toBe('[]{"id":1}');
   await run(`kill -9 $(jps | awk '/SchemaRegistryMain/ { print $1 }')`);

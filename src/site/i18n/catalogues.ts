@@ -14,6 +14,7 @@ import { drillTexts } from './drill-texts.ts';
 import { figureTexts } from './figure-texts.ts';
 import { firstRecordTexts } from './first-record-texts.ts';
 import { lessonTexts } from './lesson-texts.ts';
+import { manualTexts } from './manual-texts.ts';
 import { panelTexts } from './panel-texts.ts';
 import { performanceTexts } from './performance-texts.ts';
 import { playgroundTexts } from './playground-texts.ts';
@@ -49,6 +50,7 @@ export const catalogues: readonly Catalogue<unknown>[] = [
   savingTexts,
   lessonTexts,
   ltiTexts,
+  manualTexts,
   panelTexts,
   performanceTexts,
   playgroundTexts,

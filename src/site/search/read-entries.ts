@@ -1,4 +1,6 @@
 import { readFile } from 'node:fs/promises';
+import { course } from 'virtual:brokerlab/course';
+import { packageRoot } from 'virtual:brokerlab/lessons';
 import { settings, tools } from 'virtual:brokerlab/reference';
 import type { Language } from '../../course/model/course-config.ts';
 import { textsIn } from '../i18n/course-texts.ts';
@@ -7,6 +9,7 @@ import { siteTextsIn } from '../i18n/page-texts.ts';
 import { toolPurposes } from '../i18n/tool-texts.ts';
 import type { LessonPage } from '../lessons/lesson-page.ts';
 import { readLessons } from '../lessons/read-lessons.ts';
+import { readManual } from '../manual/read-manual.ts';
 import { glossaryIn } from '../reference/glossary.ts';
 import { optionAnchor, settingOwners } from '../reference/reference.ts';
 import { settingPurposes } from '../reference/setting-texts.ts';
@@ -38,6 +41,7 @@ export async function readEntries(lang: Language): Promise<readonly SearchEntry[
     drillEntry(lang),
     ...toolEntries(lang),
     ...settingEntries(lang),
+    ...(course.hasManual ? manualEntries(lang) : []),
   ];
 }
 
@@ -90,6 +94,18 @@ function settingEntries(lang: Language): readonly SearchEntry[] {
       place: text[`${owner}Settings`],
       url: siteUrl(`${lang}/settings/#${owner}_${name}`),
       text: purposes[owner]?.[name] ?? says,
+    })),
+  );
+}
+
+function manualEntries(lang: Language): readonly SearchEntry[] {
+  return readManual(packageRoot, lang).flatMap((page) =>
+    page.sections.map(({ id, title, text }) => ({
+      kind: 'manual',
+      title,
+      place: id && page.title,
+      url: siteUrl(`manual/${page.slug}/${id && `#${id}`}`),
+      text,
     })),
   );
 }

@@ -1,5 +1,5 @@
 export interface SearchEntry {
-  readonly kind: 'term' | 'lesson' | 'command' | 'setting' | 'option';
+  readonly kind: 'term' | 'lesson' | 'command' | 'setting' | 'option' | 'manual';
   readonly title: string;
   /** What the entry belongs to, such as the lesson of a step. */
   readonly place: string;
@@ -16,7 +16,7 @@ export const queryCharactersMax = 100;
 const hitsMax = 30;
 const excerptCharacters = 110;
 /** Of two equal matches, the explanation comes before the option. */
-const weights = { term: 4, command: 3, lesson: 2, setting: 1.5, option: 1 } as const;
+const weights = { term: 4, command: 3, lesson: 2, setting: 1.5, option: 1, manual: 1 } as const;
 /** The word that was typed counts for more than its synonyms. */
 const synonymWeight = 0.7;
 const chinese = /\p{Script=Han}/u;

@@ -38,6 +38,7 @@ export const advertisedListener: FaultOf = (scene) => {
 };
 
 export const minIsr: FaultOf = (scene) => {
+  // A similar failure: https://github.com/Yolean/kubernetes-kafka/issues/108
   const [node] = scene.nodes;
   return {
     symptom: 'stopped',
@@ -78,6 +79,7 @@ export const lostQuorum: FaultOf = (scene) => {
 };
 
 export const lastReplica: FaultOf = (scene) => {
+  // A similar failure: https://www.honeycomb.io/blog/incident-report-exercises-cleanups-and-evacuations
   const { consumer, topic } = scene;
   const [last, stale] = scene.nodes;
   const folder = `/mnt/disk${scene.number('disk', 2, 9)}/kafka`;
@@ -118,6 +120,7 @@ export const lastReplica: FaultOf = (scene) => {
 };
 
 export const loneCoordinator: FaultOf = (scene) => {
+  // A similar failure: https://github.com/confluentinc/librdkafka/issues/2275
   const [node] = scene.nodes;
   const plan = (replicas: readonly number[]) =>
     JSON.stringify({

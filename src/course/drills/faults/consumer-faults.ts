@@ -16,6 +16,7 @@ import {
 } from './fault.ts';
 
 export const rebalanceLoop: FaultOf = (scene) => {
+  // A similar failure: https://github.com/AronChung/blog/issues/97
   const { consumer } = scene;
   const intervalMs = scene.number('interval', 4, 6) * 500;
   const repair = [setConfig(consumer, 'max.poll.records', 5), `systemctl restart ${consumer}`];
@@ -35,6 +36,7 @@ export const rebalanceLoop: FaultOf = (scene) => {
 };
 
 export const retention: FaultOf = (scene) => {
+  // A similar failure: https://github.com/getsentry/self-hosted/issues/2986
   const { consumer, topic } = scene;
   const hours = scene.number('hours', 1, 3) * 24;
   const repair = [
@@ -63,6 +65,7 @@ export const retention: FaultOf = (scene) => {
 };
 
 export const poisonRecord: FaultOf = (scene) => {
+  // A similar failure: https://github.com/spotify/heroic/issues/53
   const { topic, consumer } = scene;
   const key = `c-${scene.number('key', 100, 999)}`;
   const write = `--topic ${topic} --property parse.key=true --property key.separator=:`;

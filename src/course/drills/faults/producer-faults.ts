@@ -22,6 +22,7 @@ import {
 const slowConsumer = { unit: { 'work.ms': 200 }, config: { threads: 6 } };
 
 export const hotPartition: FaultOf = (scene) => {
+  // A similar failure: https://github.com/PostHog/posthog/pull/14154
   const { producer } = scene;
   const repair = [setConfig(producer, 'key.field', 'customer'), `systemctl restart ${producer}`];
   return {
@@ -47,6 +48,7 @@ export const onePartition: FaultOf = (scene) => ({
 });
 
 export const largeRecord: FaultOf = (scene) => {
+  // A similar failure: https://wikitech.wikimedia.org/wiki/Incident_documentation/20170829-EventStreams
   const { producer } = scene;
   const limit = scene.number('limit', 5, 10) * 1024;
   return {

@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { fill } from '../../../ui/translate.ts';
 import { lang } from '../../i18n/page-language.ts';
+import { ManualLink } from '../../manual/manual-link.tsx';
 import { siteAddress, siteUrl } from '../../site-url.ts';
 import { Countdown } from '../board.tsx';
 import { part } from '../page-part.ts';
@@ -83,6 +84,7 @@ function Header({ view: { room, waiting } }: ViewProps): VNode {
       >
         {texts.presenter}
       </a>
+      <ManualLink topic={tab.value} />
     </header>
   );
 }

@@ -9,6 +9,7 @@ export const en = {
   connecting: 'Connecting. If the browser asks for access to this device, allow it.',
   disconnect: 'Disconnect',
   close: 'Close',
+  troubleshooting: 'Troubleshooting',
   manual: 'Manual: Java, Spring Boot, kcat and Kafka Connect',
   isOn: 'The bridge is on. Give your program this setting, and keep this tab open:',
   connections: 'Open connections: {count}',

@@ -200,6 +200,7 @@ export const en = {
   notFound: 'No such page',
   notFoundText: 'This course has no page at this address.',
   manual: 'Manual',
+  troubleshooting: 'Troubleshooting',
   startCourse: 'Start the first lesson',
   startFailed: 'A start command of this lesson (lab.yaml) exited with code {code}: {command}',
   firstMessage: 'Write your first message',

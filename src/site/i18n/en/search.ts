@@ -10,6 +10,7 @@ export const en = {
   count: 'Results: {count}',
   term: 'Term',
   lesson: 'Lesson',
+  manual: 'Manual',
   command: 'Command',
   option: 'Option',
   setting: 'Setting',

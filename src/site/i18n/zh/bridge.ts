@@ -11,6 +11,7 @@ export const zh: typeof en = {
   connecting: '正在连接。如果浏览器询问能否访问本机，请选择允许。',
   disconnect: '断开',
   close: '关闭',
+  troubleshooting: '常见问题',
   manual: '手册：Java、Spring Boot、kcat 和 Kafka Connect',
   isOn: '桥接已开启。在程序里使用下面的配置，并保持这个标签页打开：',
   connections: '当前连接数：{count}',

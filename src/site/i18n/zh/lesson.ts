@@ -197,6 +197,7 @@ export const zh: LessonTexts = {
   notFound: '没有这个页面',
   notFoundText: '这个地址不对应本课程的任何页面。',
   manual: '使用手册',
+  troubleshooting: '常见问题',
   startCourse: '开始第一课',
   startFailed: '本课的准备命令（lab.yaml）执行失败，退出码 {code}：{command}',
   firstMessage: '写下你的第一条消息',

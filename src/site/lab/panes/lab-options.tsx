@@ -4,6 +4,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import type { LessonTexts } from '../../i18n/en/lesson.ts';
+import { ManualLink } from '../../manual/manual-link.tsx';
 import { SelectField } from '../controls.tsx';
 import type { RunningLab } from '../running-lab.ts';
 import { chooseRuntime, hasRuntimeChoice, type Runtime } from '../runtime-choice.ts';
@@ -53,7 +54,8 @@ export function LabOptions(props: OptionsProps): VNode {
       <Button onClick={openBridge}>{text.connectLocal}</Button>{' '}
       <Button data-action="reset" onClick={reset}>
         {text.reset}
-      </Button>
+      </Button>{' '}
+      <ManualLink topic="lab" />
     </div>
   );
 }

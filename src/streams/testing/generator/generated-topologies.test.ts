@@ -9,7 +9,7 @@ import { generateScenario, type Scenario, seedCount } from './scenario.ts';
 const seeds = Array.from({ length: seedCount }, (_, seed) => seed);
 /**
  * These end with the same table, whichever updates a cache leaves out. A join of related tables
- * does not, as in Java: see "Limits" in docs/STREAMS.md.
+ * does not, as in Java: see the end of docs/DIFFERENCES.md.
  */
 const convergent = [
   'selectKey',

@@ -3,7 +3,7 @@ import { type Step, tableOperators, withoutPunctuator } from './operators.ts';
 import type { Outputs } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
 
-// The differences from Java that docs/STREAMS.md lists, as far as generated topologies reach them.
+// The differences from Java, as far as generated topologies reach them.
 
 type Records = Outputs[string];
 

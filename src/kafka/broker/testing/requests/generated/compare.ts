@@ -14,7 +14,7 @@ export interface Difference {
 export interface Comparison {
   /** A scene's requests are compared until the states of the nodes differ. */
   readonly comparedCount: number;
-  /** How many requests had each of the differences that the manual lists. */
+  /** How many requests had each of the deliberate differences. */
   readonly deliberate: ReadonlyMap<Deliberate, number>;
   readonly unexplained: readonly Difference[];
 }

@@ -1,12 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { projectRoot } from '../../../../../testing/project-root.ts';
 import { apiOf } from '../../../../protocol/api.ts';
 import { askedProperties } from '../request-table.ts';
 import { AskedNode, structsAt } from './asked-node.ts';
 import { compare, formatDifference } from './compare.ts';
-import { deliberateDifferences } from './deliberate-differences.ts';
 import { virtualNode } from './nodes.ts';
 import { planScenes } from './plan.ts';
 import { play } from './play.ts';
@@ -39,7 +36,7 @@ test('the short run has every API and version that a node advertises, on each li
   expect(new Set(planned)).toEqual(new Set(advertised));
 });
 
-test('our node responds as Apache Kafka 3.8.0 did, or the manual lists the difference', async () => {
+test('our node responds as Apache Kafka 3.8.0 did, or the difference is deliberate', async () => {
   const { unexplained, comparedCount } = compare(await play(shortRun, virtualNode), recorded);
   expect(unexplained.map(formatDifference)).toEqual([]);
   expect(comparedCount).toBeGreaterThan(600);
@@ -69,8 +66,4 @@ test('the seed decides the requests', async () => {
       .map(({ title }) => title);
   expect(await titles(5)).toEqual(await titles(5));
   expect(await titles(5)).not.toEqual(await titles(6));
-});
-
-test.each(deliberateDifferences)('the manual says: $manual', ({ manual }) => {
-  expect(readFileSync(join(projectRoot, 'docs', 'DIFFERENCES.md'), 'utf8')).toContain(manual);
 });
