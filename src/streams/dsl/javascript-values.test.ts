@@ -324,21 +324,3 @@ test('an input topic takes a start time of digits, and warns about other text', 
   expect(warningsOf(() => pipeFrom('2024-01-01'))).toContain('ignores the start time');
   expect(driver.records().map((record) => record.timestamp())).toEqual([1000, 0]);
 });
-
-test('a table warns if it is restored from a topic with another serde', () => {
-  const build = (stored: typeof json, optimization: 'all' | 'none') =>
-    warningsOf(() =>
-      topologyOf(
-        (b) =>
-          b.table(
-            'in',
-            Consumed.with(text, json),
-            Materialized.as<string, unknown>('t').withValueSerde(stored),
-          ),
-        { 'topology.optimization': optimization },
-      ),
-    );
-  const other = Serdes.serdeFrom(json.serializer(), json.deserializer());
-  expect(build(json, 'all') + build(other, 'none')).toBe('');
-  expect(build(other, 'all')).toContain('Store t is restored from topic in');
-});

@@ -1,4 +1,4 @@
-import { warnOnce } from '../records/warn-once.ts';
+import { serdeChoice } from '../state/store-serdes.ts';
 import type { SourceDefinition } from '../topology/node-definitions.ts';
 import type { Processor } from '../topology/processor.ts';
 import { GraphNode } from './graph-node.ts';
@@ -29,14 +29,14 @@ export class TableSourceNode extends GraphNode {
       if (!view.isMaterialized) return;
       const store = keyValueStoreOf(materialization);
       if (this.isChangelog) {
-        // Only a warning, because a new changelog would start empty and lose a running table's rows.
+        const { storeName, keySerde, valueSerde } = materialization;
+        // A changelog of its own would start empty, and lose the rows of a running table.
         if (options.hasOwnSerde) {
-          warnOnce(
-            `Store ${materialization.storeName} is restored from topic ${topic}, but has another serde than its source. If their formats differ, a restart corrupts the store. In that case, turn off reuse.ktable.source.topics in topology.optimization and reset the application.`,
-          );
+          const serdes = serdeChoice(storeName, keySerde, valueSerde);
+          topology.convertedStores.set(storeName, { source, serdes });
         }
         store.withLoggingDisabled();
-        topology.sourceTopicOfStore.set(materialization.storeName, topic);
+        topology.sourceTopicOfStore.set(storeName, topic);
       }
       topology.addStateStore(store, [name]);
     });

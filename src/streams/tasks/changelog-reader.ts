@@ -11,6 +11,7 @@ import {
 import { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import type { PartitionRecords } from '../../kafka/client/consumer/consumer-types.ts';
 import { TaskMigratedException } from '../records/exceptions.ts';
+import type { StoreChange } from '../state/state-store.ts';
 import type { StateRestoreListener } from './restore-listeners.ts';
 import type { SourceOffset, StreamTask } from './stream-task.ts';
 import { unlessAborted } from './unless-aborted.ts';
@@ -30,6 +31,13 @@ interface Changelog extends StorePlace {
   /** The time since an open store was last up to date. 0 if it is below `ignoredAgeMs`. */
   readonly behindMs: number;
   restoredCount: number;
+}
+
+interface Batch {
+  readonly changelog: Changelog;
+  readonly changes: readonly StoreChange[];
+  /** The offset after the batch. */
+  readonly position: number;
 }
 
 interface Restore {
@@ -79,8 +87,11 @@ export class ChangelogReader {
     this.#endComplete(open, listener);
     while (0 < open.size) {
       const polled = await this.#consumer.poll(pollMs);
+      const batches = await Promise.all(
+        polled.map((each) => readBatch(open.get(formatTopicPartition(each)), each)),
+      );
       if (signal.aborted) break;
-      for (const each of polled) restoreBatch(open.get(formatTopicPartition(each)), each, listener);
+      for (const batch of batches.flat()) restoreBatch(batch, listener);
       this.#endComplete(open, listener);
     }
     for (const { topic, partition, storeName, restoredCount } of open.values())
@@ -202,22 +213,32 @@ async function readTombstoneMs(admin: Admin, topic: string): Promise<number> {
   }
 }
 
-function restoreBatch(
+/** Returns the changes that polled records make to a store. Rejects with StreamsException if one is unreadable. */
+async function readBatch(
   changelog: Changelog | undefined,
-  { topic, partition, records }: PartitionRecords,
+  { records }: PartitionRecords,
+): Promise<Batch | readonly []> {
+  const last = records.at(-1);
+  if (changelog === undefined || last === undefined) return [];
+  const { task, storeName, endOffset } = changelog;
+  const convert = task.conversions.get(storeName);
+  const changes: StoreChange[] = [];
+  for (const record of records) {
+    const { offset, key, value, timestamp } = record;
+    if (key === null || endOffset <= offset) continue;
+    const change = convert === undefined ? { key, value, timestamp } : await convert(record);
+    if (change !== undefined) changes.push(change);
+  }
+  return { changelog, changes, position: Math.min(last.offset + 1, endOffset) };
+}
+
+function restoreBatch(
+  { changelog, changes, position }: Batch,
   listener: StateRestoreListener,
 ): void {
-  const last = records.at(-1);
-  if (changelog === undefined || last === undefined) return;
-  const { task, storeName, endOffset } = changelog;
-  let count = 0;
-  for (const { offset, key, value, timestamp } of records) {
-    if (key === null || endOffset <= offset) continue;
-    task.restore(storeName, { key, value, timestamp });
-    count += 1;
-  }
-  const position = Math.min(last.offset + 1, endOffset);
-  changelog.restoredCount += count;
+  const { task, storeName, topic, partition } = changelog;
+  for (const change of changes) task.restore(storeName, change);
+  changelog.restoredCount += changes.length;
   task.noteRestored(storeName, position);
-  listener.onBatchRestored?.({ topic, partition }, storeName, position - 1, count);
+  listener.onBatchRestored?.({ topic, partition }, storeName, position - 1, changes.length);
 }

@@ -448,3 +448,42 @@ test('a task that waits for one partition buffers few records of the other', asy
   await cluster.scheduler.advance(5000);
   expect(streams.tasks[0]?.waitingRecords('inputTopic', 0)).toBe(2);
 });
+
+test.each([
+  ['at once', (text: string | null) => text],
+  ['later', async (text: string | null) => text],
+])('an optimized table whose source reads %s has its values after a restart', async (_, pass) => {
+  await createTopics();
+  const text = Serdes.String();
+  const deserialize = (topic: string, data: Uint8Array | null) => {
+    const value = text.deserializer().deserialize(topic, data);
+    if (value === 'poison') throw new Error('unreadable');
+    return pass(value);
+  };
+  const producer = new Producer(cluster.client('producer'), bootstrap);
+  for (const row of ['a=42', 'b=007x', 'a=poison', 'c=1', 'c', 'd=last']) {
+    const [key = null, value = null] = row.split('=').map(bytes);
+    await cluster.run(producer.sendAndWait({ topic: 'inputTopic', key, value }));
+  }
+  await cluster.run(producer.close());
+  const settings = {
+    'topology.optimization': 'all',
+    'default.deserialization.exception.handler': LogAndContinueExceptionHandler,
+  };
+  for (const run of ['processed', 'restored']) {
+    const builder = new StreamsBuilder();
+    const source = Consumed.with(text, Serdes.serdeFrom(text.serializer(), { deserialize }));
+    const own = Materialized.as('codes').withKeySerde(Serdes.JSON()).withValueSerde(Serdes.JSON());
+    builder.table('inputTopic', source, own);
+    const streams = application('app', settings, builder.build(settings));
+    await cluster.run(streams.start());
+    await cluster.scheduler.advance(10_000);
+    const query = StoreQueryParameters.fromNameAndType(
+      'codes',
+      QueryableStoreTypes.keyValueStore(),
+    );
+    const rows = [...streams.store(query).all()].map(({ key, value }) => [key, value]);
+    expect(Object.fromEntries(rows), run).toEqual({ a: '42', b: '007x', d: 'last' });
+    await cluster.run(streams.close());
+  }
+});

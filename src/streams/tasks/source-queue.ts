@@ -176,7 +176,11 @@ export class SourceQueue {
   }
 }
 
-function unreadable(record: UnreadableRecord, part: string, error: unknown): StreamsException {
+export function unreadable(
+  record: UnreadableRecord,
+  part: string,
+  error: unknown,
+): StreamsException {
   const { topic, partition, offset } = record;
   const reason = error instanceof Error ? error.message : String(error);
   return new StreamsException(

@@ -9,6 +9,7 @@ import { decodeCommitMetadata, encodeCommitMetadata } from './commit-metadata.ts
 import type { Edge } from './node-context.ts';
 import { PartitionGroup } from './partition-group.ts';
 import { ProcessorGraph } from './processor-graph.ts';
+import { type Conversion, sourceConversions } from './source-conversions.ts';
 import { type RawRecord, SourceQueue } from './source-queue.ts';
 import { TaskContext, type TaskEnvironment } from './task-context.ts';
 import type { TaskDisk } from './task-disk.ts';
@@ -40,6 +41,7 @@ export class StreamTask {
   /** The changelog topics, by store. Stores without one are missing. */
   readonly changelogs: ReadonlyMap<string, string>;
   readonly sourceTopics: ReadonlySet<string>;
+  readonly conversions: ReadonlyMap<string, Conversion>;
   /** By store: the offset of its changelog up to which it was restored. */
   readonly restoredOffsets = new Map<string, number>();
   /** When a restore last brought the stores up to date. Undefined before the first has ended. */
@@ -64,10 +66,10 @@ export class StreamTask {
     const context = new TaskContext(id, environment, own.changelogs);
     this.#context = context;
     for (const [name, store] of makeStores(plan, own)) context.stores.set(name, store);
-    this.#graph = new ProcessorGraph(own.subTopology, context, (topic) =>
-      plan.topicOnCluster(topic),
-    );
+    const onCluster = (topic: string) => plan.topicOnCluster(topic);
+    this.#graph = new ProcessorGraph(own.subTopology, context, onCluster);
     for (const store of context.stores.values()) store.init(context);
+    this.conversions = sourceConversions(plan, this.#graph, context);
   }
 
   /**

@@ -1,5 +1,6 @@
 import { TopologyException } from '../records/exceptions.ts';
 import type { StateStore, StoreBuilder } from '../state/state-store.ts';
+import type { SerdeChoice } from '../state/store-serdes.ts';
 import type {
   NodeDefinition,
   RepartitionTopicDefinition,
@@ -19,6 +20,11 @@ export class TopologyBuilder {
   readonly repartitionTopics = new Map<string, RepartitionTopicDefinition>();
   /** Stores that are restored from their source topic. They need no changelog. */
   readonly sourceTopicOfStore = new Map<string, string>();
+  /** Those of them whose serdes differ from their source's. A restore converts each record. */
+  readonly convertedStores = new Map<
+    string,
+    { readonly source: SourceDefinition; readonly serdes: SerdeChoice<unknown, unknown> }
+  >();
   /** Groups of sources whose topics need the same number of partitions. */
   copartitionGroups: Set<string>[] = [];
   /** By node: an error whose stack leads to the program's line that has declared it. */
