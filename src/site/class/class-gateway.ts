@@ -22,3 +22,9 @@ export function classEnvironment(machines: readonly string[]): Readonly<Record<s
   if (user !== undefined) return { CLUSTER: `${clusterHost}:${bootstrapPort}`, ME: user };
   return { CLUSTER: machines.map((machine) => `${machine}:9092`).join(','), ME: 'learner' };
 }
+
+/** Returns what the learner's own topics begin with on these bootstrap servers. Only the class's cluster has a prefix. */
+export function ownPrefixAt(servers: string): string {
+  const user = readClassItem('user');
+  return user !== undefined && servers.startsWith(`${clusterHost}:`) ? `${user}-` : '';
+}

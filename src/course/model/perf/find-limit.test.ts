@@ -55,3 +55,17 @@ test.each([
   expect(output).toContain('PartitionCount: 1');
   expect(await shell('ls /tmp')).toBe(filesBefore);
 });
+
+test('on a class’s cluster, the scratch topic has the learner’s prefix', async () => {
+  const commands = [];
+  const exec = async (command) => {
+    commands.push(command);
+    return { exitCode: command.includes('--create') ? 1 : 0, stdout: '', stderr: 'enough' };
+  };
+  const command =
+    'kafka-producer-perf-test.sh --topic class-a --producer-props bootstrap.servers=classroom:9092';
+  const prefixAt = (servers) => (servers === 'classroom:9092' ? 'ada-' : '');
+  const search = { run: { command, recordsPerSecond: 6 }, scratchTopic: 'scratch', exec, prefixAt };
+  await expect(findLimit({ ...search, onStep: () => true })).rejects.toThrow('enough');
+  expect(commands.at(-1)).toContain('--create --topic ada-scratch');
+});

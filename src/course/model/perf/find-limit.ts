@@ -12,6 +12,8 @@ export interface LimitSearch {
   readonly bytesMax: number;
   /** Created for each step and deleted after it. */
   readonly scratchTopic: string;
+  /** Returns what the name of a new topic must begin with on these bootstrap servers. */
+  prefixAt?(servers: string): string;
   /** Runs a command line where the run was started. */
   exec(command: string): Promise<ExecResult>;
   /** Called before each step with the curve so far. Returning false ends the search. */
@@ -27,7 +29,9 @@ const sharesNearLimit = [0.7, 0.85];
  * Runs the producer's perf tool at doubling rates until it falls behind, then at two rates just below its best. It writes
  * to a scratch topic with the replicas and settings of the run's topic. Rejects with the error of a tool that fails.
  */
-export async function findLimit(search: LimitSearch): Promise<readonly LoadPoint[]> {
+export async function findLimit(wanted: LimitSearch): Promise<readonly LoadPoint[]> {
+  const prefix = wanted.prefixAt?.((await connectionOf(wanted)).servers) ?? '';
+  const search = { ...wanted, scratchTopic: prefix + wanted.scratchTopic };
   const topic = await describeTopic(search);
   const curve: LoadPoint[] = [];
   const step = async (rate: number) => {
@@ -61,7 +65,7 @@ interface TopicLayout {
 }
 
 async function describeTopic(search: LimitSearch): Promise<TopicLayout> {
-  const { topic = '' } = allPerfSettings(search.run.command);
+  const { topic = '' } = settingsOf(search.run);
   const text = await topicsTool(search, '--describe', '--topic', topic);
   return {
     replicas: [...text.matchAll(/\tReplicas: ([\d,]+)/g)].map(([, ids = '']) => ids.split(',')),
@@ -108,12 +112,18 @@ function splitOptions(args: readonly string[]): string[] {
   return args.flatMap((arg) => (arg.startsWith('--') ? arg.split(/=(.*)/s, 2) : arg));
 }
 
-async function topicsTool(search: LimitSearch, ...args: readonly string[]): Promise<string> {
-  const settings = allPerfSettings(search.run.command);
+/** Returns the run's bootstrap servers, and its file of settings with their values. */
+async function connectionOf(search: LimitSearch) {
+  const settings = settingsOf(search.run);
   const file = settings['producer.config'];
   const inFile = file ? parseProperties(await outputOf(search, ['cat', '--', file])) : {};
-  // The topics tool requires the servers on its command line, even if its file has them.
   const servers = settings['bootstrap.servers'] ?? inFile['bootstrap.servers'] ?? '';
+  return { servers, file, inFile };
+}
+
+async function topicsTool(search: LimitSearch, ...args: readonly string[]): Promise<string> {
+  const { servers, file, inFile } = await connectionOf(search);
+  // The topics tool requires the servers on its command line, even if its file has them.
   const runWith = (config: string | undefined) =>
     outputOf(search, [
       ...['kafka-topics.sh', '--bootstrap-server', servers],
@@ -134,6 +144,11 @@ async function topicsTool(search: LimitSearch, ...args: readonly string[]): Prom
   } finally {
     await search.exec(`rm -f ${merged}`);
   }
+}
+
+/** Reads the process's command, because the run's own leaves out what follows a password. */
+function settingsOf({ process, command }: ChartedRun): ReturnType<typeof allPerfSettings> {
+  return allPerfSettings(process === undefined ? command : commandLine(process.command));
 }
 
 /** Returns the security settings of `--producer-props`. `allPerfSettings` would drop the quotes of a JAAS line. */

@@ -106,8 +106,8 @@ test('only a run without its last line is marked as partial', () => {
 
 test.each([
   ['ssl.key.password=hun\nTer linger.ms=5', 'ssl.key.password=[hidden] linger.ms=5'],
-  ['password="my hun\nter x";', 'password=[hidden];'],
-  ['password="my hun\nTer, x";', 'password=[hidden];'],
+  ['password="my hun\nter x";', 'password=[hidden]'],
+  ['password="my hun\nTer, x";', 'password=[hidden]'],
   ['password="my hun', 'password=[hidden]'],
   ['--warmup-rec\nords 1000', '--warmup-records 1000'],
   ['a=1\nOption --producer-props has been deprecated. Use --command-property instead.', 'a=1'],

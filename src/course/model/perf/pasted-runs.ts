@@ -1,4 +1,5 @@
 import { type ChartedRun, condense, type RunPoint } from './charted-run.ts';
+import { hideSecrets } from './hide-secrets.ts';
 
 export const pastedLengthMax = 2_000_000;
 
@@ -82,7 +83,7 @@ function readConsumerLine(text: string): ResultLine | undefined {
   return { kind: 'consumer', records, recordsPerSecond, megabytesPerSecond, atMs, isTotal };
 }
 
-/** Joins a command that continues after a backslash or was wrapped. Masks passwords, because runs are stored and exported. */
+/** Joins a command that continues after a backslash or was wrapped. */
 function readCommand(first: string, following: readonly string[]): string {
   let command = first.slice(first.search(commandStart));
   for (const line of following) {
@@ -91,12 +92,7 @@ function readCommand(first: string, following: readonly string[]): string {
     else if (isWrapped(command, line)) command += line.startsWith('--') ? ` ${line}` : line;
     else break;
   }
-  return command
-    .slice(0, 2000)
-    .replaceAll(/(["'])([\w.]*(?:password|secret))=.*?(?:\1|$)/gi, '$1$2=[hidden]$1')
-    .replaceAll(/(password|secret)=(?!\[hidden])(?:\\?"[^"]*"?|'[^']*'?|\S*)/gi, '$1=[hidden]')
-    .replaceAll(/ +/g, ' ')
-    .trim();
+  return hideSecrets(command.slice(0, 2000).replaceAll(/ +/g, ' ').trim());
 }
 
 /** Whether a line is the rest of a command, and not what the tool has printed. */

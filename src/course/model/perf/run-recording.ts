@@ -2,6 +2,7 @@ import { baseName } from '../../../base/paths.ts';
 import type { PerfReport } from '../../../base/telemetry.ts';
 import { parsePerfLine } from '../perf-run.ts';
 import { type ChartedRun, condense, type RunPoint } from './charted-run.ts';
+import { hideSecrets } from './hide-secrets.ts';
 import { diagnose } from './perf-limit.ts';
 import type { PerfSample } from './perf-sample.ts';
 
@@ -35,7 +36,7 @@ export class RunRecording {
   get run(): ChartedRun {
     const { report, process } = this.#last;
     const [tool = '', ...args] = process.command;
-    const command = commandLine([baseName(tool), ...args]);
+    const command = hideSecrets(commandLine([baseName(tool), ...args]));
     return {
       ...(parsePerfLine(report.summary ?? '', command) ?? totalsSoFar(report, command)),
       points: condense(this.#points),

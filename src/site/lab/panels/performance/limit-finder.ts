@@ -4,6 +4,7 @@ import { findLimit } from '../../../../course/model/perf/find-limit.ts';
 import type { PerfProcess } from '../../../../course/model/perf/perf-sample.ts';
 import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import { fill } from '../../../../ui/translate.ts';
+import { ownPrefixAt } from '../../../class/class-gateway.ts';
 import { execIn } from '../../exec.ts';
 import { liveRuns } from '../../run-recorder.ts';
 import { formatNumber, text } from './format.ts';
@@ -51,6 +52,7 @@ export class LimitFinder {
       run,
       bytesMax: (sizeBytes - usedBytes) / 3,
       scratchTopic: scratchPrefix + Date.now().toString(36),
+      prefixAt: ownPrefixAt,
       exec: (command) => execIn(this.#sandbox, command, { machine, cwd }),
       onStep: (rate, soFar) => {
         if (this.#isStopping) return false;
