@@ -1,17 +1,20 @@
+import { baseName } from '../../../base/paths.ts';
 import type { DetachedSpawn } from '../system-calls.ts';
 
 /** Remembers the last background programs of each machine, so that `lab start` can start them again. */
 export class Daemons {
   readonly #byMachine = new Map<string, readonly Daemon[]>();
 
-  /** Programs that still run stay in the list. Programs that ended earlier are forgotten. */
+  /**
+   * A known command replaces only its own entry. A new one replaces the ended daemons of the same program, because
+   * their configuration is out of date. If nothing runs, the machine starts a new list.
+   */
   add(machine: string, daemon: Daemon, isRunning: (pid: number) => boolean): void {
-    const known = this.#byMachine.get(machine) ?? [];
+    const known = this.of(machine);
+    const isKnown = known.some((each) => commandOf(each) === commandOf(daemon));
+    const nameOf = isKnown ? commandOf : programOf;
+    const others = known.filter((each) => isRunning(each.pid) || nameOf(each) !== nameOf(daemon));
     const isAnyRunning = known.some(({ pid }) => isRunning(pid));
-    const command = daemon.request.command.join(' ');
-    const others = known.filter(
-      ({ pid, request }) => isRunning(pid) || request.command.join(' ') !== command,
-    );
     this.set(machine, isAnyRunning ? [...others, daemon] : [daemon]);
   }
 
@@ -27,4 +30,12 @@ export class Daemons {
 export interface Daemon {
   readonly pid: number;
   readonly request: DetachedSpawn;
+}
+
+function commandOf({ request }: Daemon): string {
+  return request.command.join(' ');
+}
+
+function programOf({ request }: Daemon): string {
+  return baseName(request.command[0] ?? '');
 }
