@@ -84,3 +84,37 @@ test('the report follows a long topic, more partitions, and a topic that is crea
   await cluster.scheduler.advance(3_000);
   await cluster.stop();
 });
+
+test('a reader is found among many groups of another topic, and too many readers are reported', async () => {
+  const cluster = await startTestCluster();
+  const settings = { 'bootstrap.servers': cluster.bootstrap };
+  const admin = Admin.create(cluster.client(), settings);
+  await cluster.run(
+    admin.createTopic({ name: 'other', partitionCount: 1, replicationFactor: 1, configs: {} }),
+  );
+  await write(cluster, 'hello');
+  const commit = async (topic: string, groups: readonly string[]) => {
+    for (const group of groups) {
+      const consumer = new Consumer(cluster.client(), { ...settings, 'group.id': group });
+      consumer.assign([{ topic, partition: 0 }]);
+      await cluster.run(consumer.poll(100));
+      await cluster.run(consumer.close());
+    }
+  };
+  await commit('other', [...'abcdefghijklmnopqrstuvwxy']);
+  await commit('greetings', ['z']);
+  const reports: TopicReport[] = [];
+  const watched = { bootstrapServers: cluster.bootstrap, topic: 'greetings' };
+  const watcher = new TopicWatcher(cluster.client('observer'), watched, (r) => reports.push(r));
+  void watcher.run();
+  await cluster.scheduler.advance(10_000);
+  expect(reports.at(-1)?.groups.map(({ groupId }) => groupId)).toEqual(['z']);
+  expect(reports.at(-1)?.isPartial).toBeUndefined();
+
+  await commit('greetings', [...'12345678']);
+  await cluster.scheduler.advance(10_000);
+  expect(reports.at(-1)).toMatchObject({ groups: { length: 8 }, isPartial: true });
+  watcher.dispose();
+  await cluster.scheduler.advance(3_000);
+  await cluster.stop();
+});

@@ -14,6 +14,8 @@ import type { PartitionRecords } from '../../kafka/client/consumer/consumer-type
 export interface TopicReport {
   readonly partitions: readonly PartitionTail[];
   readonly groups: readonly GroupPosition[];
+  /** Set if the topic has more partitions or readers than a drawing shows. */
+  readonly isPartial?: true;
 }
 
 export interface PartitionTail
@@ -46,6 +48,8 @@ const pollsMax = 50;
 /** ListOffsets returns the end of a partition for this timestamp. */
 const latestTimestamp = -1;
 const groupsMax = 8;
+/** How many other groups a sample asks whether they read the topic. The groups take turns. */
+const probesMax = 8;
 
 /** Reads a small topic and the groups that consume it, and reports when something has changed. */
 export class TopicWatcher implements Disposable {
@@ -54,6 +58,9 @@ export class TopicWatcher implements Disposable {
   readonly #onReport: (report: TopicReport) => void;
   readonly #admin: Admin;
   readonly #consumer: Consumer;
+  /** The groups that read the topic when they were last asked. */
+  #readers: readonly string[] = [];
+  #probedCount = 0;
   #reported = '';
   #isDisposed = false;
 
@@ -105,7 +112,9 @@ export class TopicWatcher implements Disposable {
     const topic = (await this.#admin.listTopics()).find(({ name }) => name === this.#topic);
     if (topic === undefined) return this.#report({ partitions: [], groups: [] });
     const shown = topic.partitions.slice(0, partitionsMax);
-    this.#report({ partitions: await this.#tailsOf(shown), groups: await this.#groups() });
+    const report = { partitions: await this.#tailsOf(shown), groups: await this.#groups() };
+    const isPartial = partitionsMax < topic.partitions.length || groupsMax < this.#readers.length;
+    this.#report(isPartial ? { ...report, isPartial } : report);
   }
 
   /**
@@ -144,11 +153,17 @@ export class TopicWatcher implements Disposable {
 
   async #groups(): Promise<readonly GroupPosition[]> {
     const admin = new GroupAdmin(this.#admin);
-    const listed = (await admin.list()).slice(0, groupsMax);
-    const positions = await Promise.all(
-      listed.map(({ groupId }) => this.#positionsOf(admin, groupId)),
-    );
-    return positions.flat();
+    const listed = (await admin.list()).map(({ groupId }) => groupId);
+    const others = listed.filter((groupId) => !this.#readers.includes(groupId));
+    const from = this.#probedCount < others.length ? this.#probedCount : 0;
+    this.#probedCount = from + probesMax;
+    const probed = others.slice(from, from + probesMax);
+    const asked = listed.filter((id) => this.#readers.includes(id) || probed.includes(id));
+    const positions = await Promise.all(asked.map((id) => this.#positionsOf(admin, id)));
+    const found = positions.filter((each) => 0 < each.length);
+    // One reader more than is shown proves that there are more.
+    this.#readers = found.slice(0, groupsMax + 1).flatMap(([first]) => first?.groupId ?? []);
+    return found.slice(0, groupsMax).flat();
   }
 
   async #positionsOf(admin: GroupAdmin, groupId: string): Promise<readonly GroupPosition[]> {

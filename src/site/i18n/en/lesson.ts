@@ -176,6 +176,8 @@ export const en = {
   drawingTopic: 'topic {topic}',
   drawingPartition: 'partition {partition}',
   drawingEmpty: 'The records that you write will appear here.',
+  drawingPartial:
+    'The topic has more partitions or groups than fit here. kafka-consumer-groups.sh lists them all.',
   drawingNext: 'next record',
   drawingGroup: 'group {group} reads offset {offset} next, lag {lag}',
   drawingNoCommit: 'group {group} has not committed yet',

@@ -174,6 +174,8 @@ export const zh: LessonTexts = {
   drawingTopic: '主题 {topic}',
   drawingPartition: '分区 {partition}',
   drawingEmpty: '你写入的记录会出现在这里。',
+  drawingPartial:
+    '分区或消费者组太多，这里只显示一部分。可以用 kafka-consumer-groups.sh 查看全部。',
   drawingNext: '下一条记录',
   drawingGroup: '消费者组 {group} 接下来读 offset {offset}，积压 {lag}',
   drawingNoCommit: '消费者组 {group} 还没有提交',

@@ -36,6 +36,7 @@ export function TopicView({ report, text, status }: TopicProps): VNode {
           text={text}
         />
       ))}
+      {report?.isPartial && <p class="drawing-empty">{text.drawingPartial}</p>}
     </div>
   );
 }
