@@ -17,9 +17,11 @@ controller.listener.names=CONTROLLER
 log.dirs=/data/a,/data/b
 `;
 
-async function format(...args: string[]) {
+const format = (...args: string[]) => formatWith(config, ...args);
+
+async function formatWith(properties: string, ...args: string[]) {
   const machine = new ToolMachine();
-  machine.files.create('/server.properties').write(0, [new TextEncoder().encode(config)]);
+  machine.files.create('/server.properties').write(0, [new TextEncoder().encode(properties)]);
   const all = ['format', '-t', 'MkU3OEVBNTcwNTJENDM2Qk', '-c', '/server.properties', ...args];
   const result = await machine.run(kafkaStorage, all);
   return { ...result, files: machine.files };
@@ -85,6 +87,13 @@ test('--standalone makes the node the only voter, with an id of its own', async 
   const id = /directory\.id=(\S+)/.exec(await readTextFile(files, '/data/a/meta.properties'))?.[1];
   const value = Buffer.from(Array.from(head?.records() ?? [])[2]?.value ?? []);
   expect(value.includes(Buffer.from(id ?? '', 'base64url'))).toBe(true);
+});
+
+test('--standalone stores localhost for a listener on all addresses, as Kafka 4.4.0 does', async () => {
+  const everywhere = config.replace('CONTROLLER://worker1', 'CONTROLLER://0.0.0.0');
+  const { files } = await formatWith(everywhere, '--standalone');
+  const snapshot = '/data/a/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint';
+  expect(Buffer.from(await readFile(files, snapshot)).toString()).toContain('localhost');
 });
 
 test('without options for voters, the result is that of 3.8', async () => {

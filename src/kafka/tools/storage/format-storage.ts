@@ -100,7 +100,8 @@ function standaloneVoter(
   const host = listener?.host ?? '';
   return {
     nodeId: config.nodeId,
-    host: host === '' ? 'localhost' : host,
+    // Other nodes connect to this host, so it cannot be the address for all interfaces.
+    host: host === '' || host === '0.0.0.0' ? 'localhost' : host,
     port: listener?.port ?? 0,
     directoryId: newUuid(ctx.random),
   };
