@@ -12,6 +12,8 @@ interface Session {
   /** Lags behind the last request by at most `touchEveryMs`. */
   usedAtMs: number;
   readonly beganAtMs: number;
+  /** Whether the database has had this session. */
+  isStored: boolean;
 }
 
 const idleMaxMs = 12 * 3_600_000;
@@ -51,7 +53,12 @@ export class SessionStore {
       .execute();
     for (const { id, username, role, must_change, token_hash, began_ms, used_ms } of rows) {
       const user = { id, username, role: toRole(role), mustChange: must_change === 1 };
-      this.#sessions.set(token_hash, { user, beganAtMs: began_ms, usedAtMs: used_ms });
+      this.#sessions.set(token_hash, {
+        user,
+        beganAtMs: began_ms,
+        usedAtMs: used_ms,
+        isStored: true,
+      });
     }
   }
 
@@ -64,14 +71,25 @@ export class SessionStore {
       this.#remove(oldest).catch(onStoreError);
     const token = toHex(random.bytes(32));
     const row = { token_hash: hashOf(token), user_id: user.id, began_ms: nowMs, used_ms: nowMs };
-    this.#sessions.set(row.token_hash, { user, usedAtMs: nowMs, beganAtMs: nowMs });
-    await this.#db
-      .replaceInto('ke_sessions')
-      .values(row)
-      .execute()
-      .then(persist)
-      .catch(onStoreError);
+    const session = { user, usedAtMs: nowMs, beganAtMs: nowMs, isStored: false };
+    this.#sessions.set(row.token_hash, session);
+    try {
+      await this.#db.replaceInto('ke_sessions').values(row).execute();
+      session.isStored = true;
+      await persist();
+    } catch (error) {
+      onStoreError(error);
+    }
     return token;
+  }
+
+  /** Drops the sessions that another EFAK on the same database has ended. Rejects with StoreError. */
+  async dropEnded(): Promise<void> {
+    const stored = [...this.#sessions].filter(([, { isStored }]) => isStored);
+    if (stored.length === 0) return;
+    const rows = await this.#db.selectFrom('ke_sessions').select('token_hash').execute();
+    const open = new Set(rows.map(({ token_hash }) => token_hash));
+    for (const [hash] of stored) if (!open.has(hash)) this.#sessions.delete(hash);
   }
 
   userOf(token: string): User | undefined {

@@ -1,6 +1,7 @@
 import { readFile } from '../../base/file-system.ts';
 import type { Logger } from '../../base/logger.ts';
 import { resolvePath } from '../../base/paths.ts';
+import { type Scheduler, sleep } from '../../base/scheduler.ts';
 import { SessionStore } from '../access/session-store.ts';
 import { UserStore } from '../access/user-store.ts';
 import { AlertStore } from '../alerts/alert-store.ts';
@@ -13,6 +14,7 @@ import { SqliteDatabase } from '../store/sqlite-database.ts';
 import type { EfakPlan, EfakPorts } from './efak-plan.ts';
 
 const flushEveryMs = 60_000;
+const sessionCheckEveryMs = 2_000;
 
 /**
  * Opens the database and the stores on it. Rejects with StoreError if the database cannot be used.
@@ -32,6 +34,9 @@ export async function openStore(ctx: EfakPorts, plan: EfakPlan) {
   await metrics.load();
   const sessions = new SessionStore(db, { clock, random, persist, onStoreError: report });
   await sessions.load();
+  const closing = new AbortController();
+  // SQLite's file is locked, so only a database server can have a second EFAK.
+  if (config.database.kind === 'mysql') void followSessions(sessions, scheduler, closing.signal);
   const audit = new AuditStore(db);
   const recorder = new Recorder(metrics, logger);
   let timer = scheduler.after(flushEveryMs, flushAgain);
@@ -52,12 +57,26 @@ export async function openStore(ctx: EfakPorts, plan: EfakPlan) {
     throttles: new ThrottleStore(db),
     async close() {
       timer.dispose();
+      closing.abort();
       await recorder.settled();
       await audit.catchUp().catch(report);
       await persist();
       await db.destroy();
     },
   };
+}
+
+/** Lets a logout or a deleted user in another EFAK take effect here. */
+async function followSessions(
+  sessions: SessionStore,
+  scheduler: Scheduler,
+  signal: AbortSignal,
+): Promise<void> {
+  while (!signal.aborted) {
+    // While the database is down, the recorder reports it, and the sessions in memory stay valid.
+    await sessions.dropEnded().catch(() => undefined);
+    await sleep(scheduler, sessionCheckEveryMs, signal);
+  }
 }
 
 async function openDatabase(
