@@ -101,11 +101,13 @@ export function readDatabase(settings: Settings, notes: ConfigNote[]): DatabaseC
   };
 }
 
-/** Also accepts `&amp;`, which people copy from XML files, and the `ssl-mode` of MySQL's own URLs. */
+/** Also accepts `&amp;`, which people copy from XML files, and the `ssl-mode` and `ssl-ca` of MySQL's own URLs. */
 function parametersIn(query: string, refuse: Refuse): UrlParameters {
   const bare = bareTlsName.exec(query)?.[1];
   if (bare !== undefined) refuse(`${bare} has no value. For TLS, write sslMode=VERIFY_IDENTITY`);
-  const respelled = query.replaceAll(/(^|[&;])ssl-mode/gi, '$1sslMode');
+  const respelled = query
+    .replaceAll(/(^|[&;])ssl-mode/gi, '$1sslMode')
+    .replaceAll(/(^|[&;])ssl-ca(?=\s*=)/gi, '$1serverSslCert');
   const pairs = [...respelled.matchAll(/([\w.]+)\s*=([^&;]*)/g)];
   return new Map(
     pairs.map(([, name = '', value = '']) => [

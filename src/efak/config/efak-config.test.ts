@@ -274,7 +274,7 @@ test.each([
   ['verifyServerCertificate=true', { sslMode: 'VERIFY_CA' }],
   ['useSSL=false&sslMode=verify-full', { sslMode: 'VERIFY_IDENTITY' }],
   ['ssl-mode=VERIFY_CA', { sslMode: 'VERIFY_CA' }],
-  ['ssl-ca=ca.pem', { sslMode: 'PREFERRED' }],
+  ['ssl-ca=ca.pem', { sslMode: 'VERIFY_CA', serverSslCert: 'ca.pem' }],
   ['user=ke&password=a%26b', { user: 'ke', password: 'a&b' }],
 ])('the JDBC parameters %s are used', (query, expected) => {
   const { config } = readEfakConfig({ ...kraft, 'efak.url': `jdbc:mysql://db/ke?${query}` });
