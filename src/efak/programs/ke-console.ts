@@ -8,15 +8,8 @@ import { type KeHome, readConfigOf, stampOf } from './ke-home.ts';
 import type { StartupState } from './startup-state.ts';
 
 const barWidth = 50;
-const banner = `Welcome to
-    ______    ______    ___     __ __
-   / ____/   / ____/   /   |   / //_/
-  / __/     / /_      / /| |  / ,<   
- / /___    / __/     / ___ | / /| |  
-/_____/   /_/       /_/  |_|/_/ |_|  
-( Eagle For Apache Kafka® )
-
-Version v3.0.2 -- Copyright 2016-2022`;
+const banner = `Welcome to Brokerlab's EFAK, a reimplementation of the Kafka monitor.
+It accepts the commands and settings of EFAK v3.0.2.`;
 
 /** Prints in the format of EFAK's `ke.sh`. */
 export class KeConsole {
@@ -74,12 +67,12 @@ export class KeConsole {
     const rule = '*'.repeat(67);
     await this.banner();
     await this.line(rule);
+    // Scripts and tutorials look for these three lines.
     await this.line('* EFAK Service has started success.');
     await this.line(`* Welcome, Now you can visit 'http://${host}:${webPort}'`);
     await this.line('* Account:admin ,Password:123456');
     await this.line(rule);
     await this.line('* <Usage> ke.sh [start|status|stop|restart|stats] </Usage>');
-    await this.line('* <Usage> https://www.kafka-eagle.org/ </Usage>');
     await this.line(rule);
   }
 
