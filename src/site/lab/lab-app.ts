@@ -240,7 +240,13 @@ class LabApp implements RunningLab, StepsLab {
       recorder ??= import('./run-recorder.ts').then(
         ({ RunRecorder }) => new RunRecorder(sandbox, this.#context.lesson.id, signal),
       );
-      recorder.then((loaded) => loaded.add(sample)).catch(() => (recorder = undefined));
+      recorder
+        .then((loaded) => loaded.add(sample))
+        .catch((error: unknown) => {
+          // The next sample tries again. After the last one, the run is lost.
+          recorder = undefined;
+          if (sample.report.summary !== undefined) this.#notes.showFailure(error);
+        });
     });
   }
 

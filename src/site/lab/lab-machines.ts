@@ -37,21 +37,21 @@ export class LabMachines {
   readonly #view: MachinesView;
   /** Where the browser stores the machines. */
   #slot: LabSlot;
-  readonly #keeping: LabSaving;
+  readonly #saving: LabSaving;
   #running = new AbortController();
   #sandbox: Sandbox | undefined;
-  #keeper: FileSaver | undefined;
+  #saver: FileSaver | undefined;
 
   constructor(context: LessonContext, slot: LabSlot, view: MachinesView) {
     this.#context = context;
     this.#slot = slot;
     this.#view = view;
-    this.#keeping = new LabSaving({
+    this.#saving = new LabSaving({
       lesson: context.lesson,
       slot: () => this.#slot.id,
       setSlot: (id) => (this.#slot = { id, others: [] }),
       switchTo: (other) => this.switchTo(other),
-      keeper: () => this.#keeper,
+      saver: () => this.#saver,
       notes: view.notes,
       text: context.text,
       setStatus,
@@ -91,9 +91,9 @@ export class LabMachines {
     storeFlag(this.#unpreparedFlag, isNew);
     await view.attach(progress, isNew ? {} : takeScreens(this.#slot.id));
     const saved = work === undefined ? this.#beginSaving() : undefined;
-    this.#keeping.watch(sandbox);
+    this.#saving.watch(sandbox);
     if (!isNew || 0 < progress.savedAtMs) await view.welcomeBack(progress, this.#slot.others);
-    this.#keeping.introduce(this.#slot);
+    this.#saving.introduce(this.#slot);
     this.#slot = { id: this.#slot.id, others: this.#slot.others };
     await view.open(saved);
   }
@@ -138,8 +138,8 @@ export class LabMachines {
   }
 
   async #stop(): Promise<void> {
-    await this.#keeper?.close().catch(() => undefined);
-    this.#keeper = undefined;
+    await this.#saver?.close().catch((error: unknown) => this.#view.notes.showFailure(error));
+    this.#saver = undefined;
     await this.#view.detach();
     await this.#sandbox?.dispose();
     this.#sandbox = undefined;
@@ -151,12 +151,12 @@ export class LabMachines {
   /** From now on, the machines come back with the page, and the learner's files with new machines. */
   async #beginSaving(): Promise<void> {
     const { sandbox } = this;
-    this.#keeper = new FileSaver(sandbox, this.#context.lesson, this.#slot.id);
-    // After a failed read, the keeper starts with the next change.
-    await this.#keeper.start().catch((error: unknown) => this.#view.notes.showFailure(error));
+    this.#saver = new FileSaver(sandbox, this.#context.lesson, this.#slot.id);
+    // After a failed read, the saver starts with the next change.
+    await this.#saver.start().catch((error: unknown) => this.#view.notes.showFailure(error));
     if (sandbox.restored === undefined) await sandbox.saveNow();
     storeFlag(this.#unpreparedFlag, false);
-    this.#keeping.flush().catch(() => undefined);
+    this.#saving.flush().catch((error: unknown) => this.#view.notes.showFailure(error));
   }
 
   /** Machines whose page was left during the lesson's start commands or during a retry are only half prepared. */

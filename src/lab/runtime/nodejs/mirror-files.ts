@@ -69,8 +69,8 @@ export class MirrorFiles {
     this.#set(path, bytes, mode);
     const file = this.#context.files.create(path);
     file.write(0, [bytes]);
-    file.close().catch(() => {});
-    if (mode !== 0o644) this.#context.files.setMode(path, mode).catch(() => {});
+    this.#reportFailure(file.close(), path);
+    if (mode !== 0o644) this.#reportFailure(this.#context.files.setMode(path, mode), path);
   }
 
   append(path: string, bytes: Uint8Array): void {
@@ -82,7 +82,10 @@ export class MirrorFiles {
     if (old !== undefined && old.bytes === undefined) old.sizeBytes = sizeBytes;
     else this.#set(path, joinChunks([old?.bytes ?? new Uint8Array(0), bytes]), old?.mode ?? 0o644);
     // A copy, because a message takes the whole buffer of a view.
-    this.#context.kernel.call('appendFile', { path, bytes: new Uint8Array(bytes) }).catch(() => {});
+    this.#reportFailure(
+      this.#context.kernel.call('appendFile', { path, bytes: new Uint8Array(bytes) }),
+      path,
+    );
   }
 
   makeDirectory(path: string, isRecursive: boolean): void {
@@ -92,7 +95,7 @@ export class MirrorFiles {
       throw fsError('ENOENT', 'mkdir', path);
     for (let at = path; !this.#entries.has(at); at = directoryName(at)) this.#setDirectory(at);
     this.#changedSince?.add(path);
-    this.#context.files.makeDirectory(path).catch(() => {});
+    this.#reportFailure(this.#context.files.makeDirectory(path), path);
   }
 
   remove(path: string): void {
@@ -100,7 +103,7 @@ export class MirrorFiles {
     for (const known of [...this.#entries.keys()]) {
       if (known === path || known.startsWith(`${path}/`)) this.#entries.delete(known);
     }
-    this.#context.files.remove(path).catch(() => {});
+    this.#reportFailure(this.#context.files.remove(path), path);
   }
 
   rename(from: string, to: string): void {
@@ -111,7 +114,7 @@ export class MirrorFiles {
       this.#entries.delete(known);
       this.#entries.set(to + known.slice(from.length), entry);
     }
-    this.#context.files.rename(from, to).catch(() => {});
+    this.#reportFailure(this.#context.files.rename(from, to), to);
   }
 
   changeMode(path: string, mode: number): void {
@@ -119,7 +122,17 @@ export class MirrorFiles {
     if (!entry) throw fsError('ENOENT', 'chmod', path);
     entry.mode = mode;
     this.#changedSince?.add(path);
-    this.#context.files.setMode(path, mode).catch(() => {});
+    this.#reportFailure(this.#context.files.setMode(path, mode), path);
+  }
+
+  /** A synchronous call has returned before the kernel handles it, so the program cannot get the error. */
+  #reportFailure(change: Promise<unknown>, path: string): void {
+    change
+      .catch((error: Error) =>
+        this.#context.stderr.write(`node: a change of ${path} was not saved: ${error.message}\n`),
+      )
+      // The process may have ended.
+      .catch(() => undefined);
   }
 
   /** Names in a folder, sorted. Throws ENOENT, ENOTDIR. */

@@ -25,7 +25,7 @@ interface SavingLab {
   readonly setSlot: (slot: string) => void;
   /** Stops these machines and runs those of the slot. */
   readonly switchTo: (slot: string) => Promise<void>;
-  readonly keeper: () => FileSaver | undefined;
+  readonly saver: () => FileSaver | undefined;
   readonly notes: LabNotes;
   readonly text: LessonTexts;
   readonly setStatus: (status: string) => void;
@@ -87,18 +87,18 @@ export class LabSaving implements HeldLab {
   }
 
   async flush(): Promise<boolean> {
-    const [sandbox, saver, slot] = [this.#lab.sandbox(), this.#lab.keeper(), this.slot];
+    const [sandbox, saver, slot] = [this.#lab.sandbox(), this.#lab.saver(), this.slot];
     const saves = readSaves(slot);
     // Machines that stop meanwhile never respond.
     await Promise.race([Promise.all([sandbox?.saveNow(), saver?.flush()]), this.#replaced.promise]);
     if (this.#isLost || sandbox !== this.#lab.sandbox()) return false;
-    // Without a keeper, the machines have not got the saves of the last page yet.
+    // Without a saver, the machines have not got the saves of the last page yet.
     if (saver !== undefined) clearSaves(slot, saves);
     return true;
   }
 
   async files(): ReturnType<HeldLab['files']> {
-    return await this.#lab.keeper()?.files();
+    return await this.#lab.saver()?.files();
   }
 
   /** Call it for each new start of the machines. */
@@ -136,7 +136,7 @@ export class LabSaving implements HeldLab {
 
   /** A retry or a reset must not touch the other tab's machines, so this tab gets a new slot at once. */
   #sayTakenOver(sandbox: Sandbox): void {
-    const { lesson, notes, setSlot, keeper } = this.#lab;
+    const { lesson, notes, setSlot, saver } = this.#lab;
     if (this.#takenSlot === undefined) {
       this.#takenSlot = this.#lab.slot();
       leaveSlot();
@@ -146,7 +146,7 @@ export class LabSaving implements HeldLab {
     const saveSeparately = async () => {
       this.#takenSlot = undefined;
       useSlot(own);
-      await Promise.all([sandbox.saveNow(own), keeper()?.moveTo(own)]);
+      await Promise.all([sandbox.saveNow(own), saver()?.moveTo(own)]);
     };
     const takeBack = async () =>
       (await ask(words.takeBackSure)) ? this.#takeOver(taken) : this.#sayTakenOver(sandbox);

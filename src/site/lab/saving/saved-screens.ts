@@ -26,7 +26,14 @@ export function saveScreens(slot: string, screens: SavedScreens): void {
 
 /** Returns the stored screens and deletes them. */
 export function takeScreens(slot: string): SavedScreens {
-  const kept = readJsonItem(keyOf(slot), (value): value is SavedScreens => value instanceof Object);
+  const saved = readJsonItem(keyOf(slot), areScreens);
   storeItem(keyOf(slot), undefined);
-  return kept ?? {};
+  return saved ?? {};
+}
+
+function areScreens(value: unknown): value is SavedScreens {
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.values(value).every(
+    (screen: Partial<SavedScreen> | null) => typeof screen?.text === 'string',
+  );
 }
