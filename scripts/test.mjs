@@ -1,10 +1,9 @@
-// `npm test` installs, builds, and runs the quick suites. `npm test -- unit e2e` runs the named ones,
-// `npm test -- ci` those that CI adds, and `npm run test:all` every suite. A failed suite does not
-// stop the others. The last line has the totals. With `--no-skips`, a skipped test fails its suite.
-import { execFile, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+// `npm test` installs, builds, and runs the quick tests. `npm test -- unit chromium` runs the named
+// suites, with `--slow` also their slow tests. `npm test -- ci` runs what CI adds, and
+// `npm run test:all` everything. A failed suite does not stop the others. The last line has the
+// totals. With `--no-skips`, a skipped test or suite is a failure.
+import { execFile } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
-import { basename, join, relative } from 'node:path';
 import {
   buildSandboxesIfNeeded,
   buildSiteIfNeeded,
@@ -13,179 +12,77 @@ import {
   installIfNeeded,
   root,
 } from './lib.mjs';
+import { provideChromium } from './test/provide-chromium.mjs';
+import { script } from './test/run-part.mjs';
+import { partsFor } from './test/suites.mjs';
 
-/** @typedef {{ isOk: boolean, passed?: number, failed?: number, skipped?: number, failures?: string[] }} Outcome */
-
-const lessonsCheck = 'scripts/lessons/lessons-check.mjs';
-
-/** Each suite, after what it needs: the built `programs`, the `site`, `chromium`, Apache Kafka's `jars`. */
-const suites = {
-  check: { needs: ['programs'], run: () => script('scripts/check.mjs') },
-  unit: { needs: [], run: () => vitest('unit') },
-  clients: { needs: ['programs'], run: () => vitest('clients') },
-  e2e: inChromium(() => vitest('e2e')),
-  solutions: inChromium(() => script(lessonsCheck, '--jobs=4', '--no-ways', '/en/')),
-  journeys: inChromium(() => vitest('journeys')),
-  // They run in virtual time, so they can wait for the CPU as long as it takes.
-  drills: { needs: [], inBackground: 'scripts/lessons/drills-check.ts' },
-  platform: {
-    needs: ['programs', 'site'],
-    run: () => script('src/package/testing/platform/platform-check.ts'),
-  },
-  interop: withJars(() => vitest('interop', 'interop-alone')),
-  install: inChromium(() => vitest('install')),
-  comparisons: withJars(() => vitest('comparisons')),
-  frameworks: withJars(() => vitest('frameworks')),
-  'long-journeys': inChromium(() => vitest('long-journeys')),
-  kills: withJars(() => vitest('kills')),
-  'java-bridge': {
-    needs: ['programs', 'site', 'chromium', 'jars'],
-    run: () => vitest('java-bridge'),
-  },
-  lessons: inChromium(() => script(lessonsCheck, '--jobs=3')),
-  commands: inChromium(() => script(lessonsCheck, '--jobs=2', '--text')),
-  'git-install': inChromium(() => vitest('git-install')),
-  embedding: inChromium(() => vitest('embedding')),
-  container: inChromium(lessonsInContainer),
-  browsers: inChromium(firstLessonEverywhere),
-};
-const quick = ['check', 'unit', 'clients', 'e2e'];
-const groups = {
-  ci: ['solutions', 'journeys', 'drills', 'platform', 'interop', 'install'],
-  // `lessons` includes the solutions.
-  all: Object.keys(suites).filter((name) => name !== 'solutions'),
-};
-
-const words = process.argv.slice(2).filter((word) => word !== '--no-skips');
-const names = words.length === 0 ? quick : words.flatMap((word) => groups[word] ?? word);
-const unknown = names.find((name) => !Object.hasOwn(suites, name));
-if (unknown !== undefined)
-  fail(`There is no suite '${unknown}', only ${Object.keys({ ...suites, ...groups }).join(', ')}.`);
-
+const allowsSkips = !process.argv.includes('--no-skips');
+const chosen = chooseParts();
 installIfNeeded();
-const chromiumAdvice = names.some((name) => needs(name, 'chromium')) ? whyNoChromium() : undefined;
-const canRun = (name) => chromiumAdvice === undefined || !needs(name, 'chromium');
-const isNeeded = (what) => names.some((name) => canRun(name) && needs(name, what));
+const lacking = new Map();
+if (process.platform !== 'linux') lacking.set('linux', 'Linux');
+const chromiumAdvice = isNeeded('chromium') ? await provideChromium() : undefined;
+if (chromiumAdvice !== undefined) lacking.set('chromium', 'Chromium');
 if (isNeeded('programs')) buildSandboxesIfNeeded();
 if (isNeeded('site')) buildSiteIfNeeded();
 if (isNeeded('jars') && !script('scripts/fetch-apache-kafka.ts').isOk) process.exit(1);
 if (process.env.TEST_SEED) console.log(`TEST_SEED=${process.env.TEST_SEED}`);
-const chosen = [...new Set(names)];
-const started = chosen.filter((name) => suites[name].inBackground).map(startInBackground);
-const results = chosen.filter((name) => !suites[name].inBackground).map(runSuite);
+if (chosen.some(({ depth }) => depth === 'slow')) process.env.TEST_SLOW = '1';
+const started = chosen.filter(({ inBackground }) => inBackground).map(startInBackground);
+const results = chosen.filter(({ inBackground }) => !inBackground).map(runPart);
 results.push(...(await Promise.all(started)));
 printSummary();
 process.exit(results.every(({ isOk }) => isOk) ? 0 : 1);
 
-function needs(name, what) {
-  return suites[name].needs.includes(what);
-}
-
-function inChromium(run) {
-  return { needs: ['programs', 'site', 'chromium'], run };
-}
-
-function withJars(run) {
-  return { needs: ['programs', 'jars'], run };
-}
-
-function whyNoChromium() {
-  const options = { cwd: root, encoding: 'utf8' };
-  const { status, stderr } = spawnSync(bundledNode(), ['scripts/require-chromium.ts'], options);
-  return status === 0 ? undefined : stderr.trim();
-}
-
-function runSuite(name) {
-  if (!canRun(name)) return { isOk: false, line: `FAIL ${name}: needs Chromium` };
-  console.log(`\n── ${name}`);
-  const startedAtMs = performance.now();
-  const outcome = suites[name].run();
-  const seconds = Math.round((performance.now() - startedAtMs) / 1000);
-  const line = `${outcome.isOk ? 'ok  ' : 'FAIL'} ${name}: ${seconds} s`;
-  console.log(line);
-  return { ...outcome, line };
-}
-
-/** Runs a suite's script in the time that the other suites leave idle, and prints its output last. */
-function startInBackground(name) {
-  return new Promise((resolve) => {
-    const report = (error, stdout, stderr) => {
-      const line = `${error === null ? 'ok  ' : 'FAIL'} ${name}: in the background`;
-      console.log(`\n── ${name}\n${stdout}${stderr}${line}`);
-      resolve({ isOk: error === null, line });
-    };
-    const { pid } = execFile(bundledNode(), [suites[name].inBackground], { cwd: root }, report);
-    setPriority(pid, constants.priority.PRIORITY_LOW);
-  });
-}
-
-/** @returns {Outcome} */
-function script(...args) {
-  const { status, signal } = spawnSync(bundledNode(), args, { cwd: root, stdio: 'inherit' });
-  if (signal === 'SIGINT') process.exit(130);
-  return { isOk: status === 0 };
-}
-
-/** @returns {Outcome} */
-function firstLessonEverywhere() {
-  const outcomes = ['--plain-http', '--webkit', '--firefox', '--webcontainer'].map((place) =>
-    script(lessonsCheck, '--no-ways', place, '/zh/00-start/01-first-message/'),
-  );
-  return { isOk: outcomes.every(({ isOk }) => isOk) };
-}
-
-/** @returns {Outcome} */
-function lessonsInContainer() {
-  const outcomes = ['01-first-message', '02-wordcount-dsl', '03-kraft/02-three-nodes'].map((id) =>
-    script(lessonsCheck, '--no-ways', '--webcontainer', '/en/', id),
-  );
-  return { isOk: outcomes.every(({ isOk }) => isOk) };
-}
-
-/** @returns {Outcome} */
-function vitest(...projects) {
-  const path = join(root, '.cache', `test-report-${projects[0]}.json`);
-  mkdirSync(join(root, '.cache'), { recursive: true });
-  rmSync(path, { force: true });
-  const { isOk } = script(
-    'node_modules/vitest/vitest.mjs',
-    'run',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${path}`,
-    ...projects.flatMap((name) => ['--project', name]),
-  );
-  const report = readReport(path);
-  if (report === undefined) return { isOk: false };
-  printSlowest(report.testResults);
-  const skipped = report.numPendingTests + report.numTodoTests;
-  const hasSkips = 0 < skipped && process.argv.includes('--no-skips');
-  const { numPassedTests: passed, numFailedTests: failed } = report;
-  const failures = report.testResults.flatMap(failuresOf);
-  return { isOk: isOk && !hasSkips, passed, failed, skipped, failures };
-}
-
-/** One line for each failed test, or for the file if it has failed outside its tests. */
-function failuresOf({ name, status, message, assertionResults }) {
-  const line = (title, reason = '') =>
-    `${basename(name)} > ${title.slice(0, 50)}: ${reason.split('\n')[0].slice(0, 90)}`;
-  const failed = assertionResults.filter((test) => test.status === 'failed');
-  if (status === 'failed' && failed.length === 0) return [line('setup', message)];
-  return failed.map(({ title, failureMessages }) => line(title, failureMessages[0]));
-}
-
-function readReport(path) {
+function chooseParts() {
+  const words = process.argv.slice(2).filter((word) => !['--no-skips', '--slow'].includes(word));
   try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch {
-    return undefined;
+    return partsFor(words, process.argv.includes('--slow'));
+  } catch (error) {
+    return fail(error.message);
   }
 }
 
-function printSlowest(files) {
-  const timed = files.map(({ name, startTime, endTime }) => ({ name, ms: endTime - startTime }));
-  for (const { name, ms } of timed.sort((a, b) => b.ms - a.ms).slice(0, 5))
-    console.log(`${String(Math.round(ms / 1000)).padStart(6)} s  ${relative(root, name)}`);
+/** Returns the name of something that a part needs and this machine lacks. */
+function lackOf({ needs }) {
+  return needs.map((need) => lacking.get(need)).find(Boolean);
+}
+
+function isNeeded(what) {
+  return chosen.some((part) => part.needs.includes(what) && lackOf(part) === undefined);
+}
+
+function titleOf({ suite, name }) {
+  return suite === name ? suite : `${suite} (${name})`;
+}
+
+function runPart(part) {
+  const lack = lackOf(part);
+  if (lack !== undefined) {
+    const line = `${allowsSkips ? 'skip' : 'FAIL'} ${titleOf(part)}: needs ${lack}`;
+    return { isOk: allowsSkips, passed: 0, skipped: 1, line };
+  }
+  console.log(`\n── ${titleOf(part)}`);
+  const startedAtMs = performance.now();
+  const outcome = part.run();
+  const isOk = outcome.isOk && (allowsSkips || !outcome.skipped);
+  const seconds = Math.round((performance.now() - startedAtMs) / 1000);
+  const line = `${isOk ? 'ok  ' : 'FAIL'} ${titleOf(part)}: ${seconds} s`;
+  console.log(line);
+  return { ...outcome, isOk, line };
+}
+
+/** Runs a part's script in the time that the others leave idle, and prints its output last. */
+function startInBackground(part) {
+  return new Promise((resolve) => {
+    const report = (error, stdout, stderr) => {
+      const line = `${error === null ? 'ok  ' : 'FAIL'} ${titleOf(part)}: in the background`;
+      console.log(`\n── ${titleOf(part)}\n${stdout}${stderr}${line}`);
+      resolve({ isOk: error === null, line });
+    };
+    const { pid } = execFile(bundledNode(), [part.inBackground], { cwd: root }, report);
+    setPriority(pid, constants.priority.PRIORITY_LOW);
+  });
 }
 
 function printSummary() {

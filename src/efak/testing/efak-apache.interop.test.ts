@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { Admin } from '../../kafka/client/admin/admin.ts';
 import { Producer } from '../../kafka/client/producer/producer.ts';
@@ -29,8 +29,8 @@ import { LagStage, stagedStatuses } from './lag-causes.ts';
 const released = findApacheKafka({ fetch: false });
 /** Each cluster with the tools that write to it and show its lag. */
 const clusters = [
-  // Our brokers already respond like this release, so only `comparisons` repeats the tests on it.
-  ...(inject('everyRelease') ? [['Apache Kafka 3.8.0', released, startApache]] : []),
+  // Our brokers already respond like this release, so only `--slow` repeats the tests on it.
+  ...(process.env['TEST_SLOW'] ? [['Apache Kafka 3.8.0', released, startApache]] : []),
   ['Apache Kafka 4.4.0', findApacheKafka4({ fetch: false }), startApache],
   ['three of our brokers', released, startOurs],
 ] as const;

@@ -22,7 +22,7 @@ import {
   requestTable,
 } from './testing/requests/request-table.ts';
 
-/** The responses of Apache Kafka, recorded by `src/kafka/testing/clients/same-answers.interop.test.ts`. */
+/** The responses of Apache Kafka, recorded by `src/kafka/testing/clients/same-answers.slow.interop.test.ts`. */
 const recorded = (file: string): Answers =>
   parseAnswers(readFileSync(new URL(`./testdata/${file}`, import.meta.url), 'utf8'));
 

@@ -27,7 +27,8 @@ test('a node of the same process, or of a container with the same process id, is
   await second.release();
 });
 
-test('the lock of a killed container is free', async () => {
+test('the lock of a killed container is free', async ({ skip }) => {
+  skip(process.platform !== 'linux', 'needs Linux');
   const logDir = makeLogDir();
   const listen =
     'require("net").createServer().listen(process.argv[1], () => console.log("locked"))';

@@ -1,0 +1,59 @@
+// Runs a script or Vitest's projects, and returns what happened.
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { bundledNode, root } from '../lib.mjs';
+
+/** @typedef {{ isOk: boolean, passed?: number, failed?: number, skipped?: number, failures?: string[] }} Outcome */
+
+/** @returns {Outcome} */
+export function script(...args) {
+  const { status, signal } = spawnSync(bundledNode(), args, { cwd: root, stdio: 'inherit' });
+  if (signal === 'SIGINT') process.exit(130);
+  return { isOk: status === 0 };
+}
+
+/** @returns {Outcome} */
+export function vitest(projects) {
+  const path = join(root, '.cache', `test-report-${projects[0]}.json`);
+  mkdirSync(join(root, '.cache'), { recursive: true });
+  rmSync(path, { force: true });
+  const { isOk } = script(
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    '--reporter=default',
+    '--reporter=json',
+    `--outputFile.json=${path}`,
+    ...projects.flatMap((name) => ['--project', name]),
+  );
+  const report = readReport(path);
+  if (report === undefined) return { isOk: false };
+  printSlowest(report.testResults);
+  const skipped = report.numPendingTests + report.numTodoTests;
+  const { numPassedTests: passed, numFailedTests: failed } = report;
+  const failures = report.testResults.flatMap(failuresOf);
+  return { isOk, passed, failed, skipped, failures };
+}
+
+/** One line for each failed test, or for the file if it has failed outside its tests. */
+function failuresOf({ name, status, message, assertionResults }) {
+  const line = (title, reason = '') =>
+    `${basename(name)} > ${title.slice(0, 50)}: ${reason.split('\n')[0].slice(0, 90)}`;
+  const failed = assertionResults.filter((test) => test.status === 'failed');
+  if (status === 'failed' && failed.length === 0) return [line('setup', message)];
+  return failed.map(({ title, failureMessages }) => line(title, failureMessages[0]));
+}
+
+function readReport(path) {
+  try {
+    return JSON.parse(readFileSync(path, 'utf8'));
+  } catch {
+    return undefined;
+  }
+}
+
+function printSlowest(files) {
+  const timed = files.map(({ name, startTime, endTime }) => ({ name, ms: endTime - startTime }));
+  for (const { name, ms } of timed.sort((a, b) => b.ms - a.ms).slice(0, 5))
+    console.log(`${String(Math.round(ms / 1000)).padStart(6)} s  ${relative(root, name)}`);
+}

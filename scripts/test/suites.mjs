@@ -1,0 +1,96 @@
+// The six suites and their parts. A part first runs in `npm test` (quick), in CI (ci) or in
+// `npm run test:all` (slow).
+import { script, vitest } from './run-part.mjs';
+
+const lessonsCheck = 'scripts/lessons/lessons-check.mjs';
+const inChromium = ['programs', 'site', 'chromium'];
+
+/** What a suite needs: the built `programs`, the `site`, `chromium`, Apache Kafka's `jars`, `linux`. */
+export const suiteNeeds = {
+  check: ['programs'],
+  unit: [],
+  node: ['programs', 'linux'],
+  chromium: inChromium,
+  interop: ['programs', 'jars', 'linux'],
+  install: [...inChromium, 'linux'],
+};
+
+/** Each can also be named by itself. */
+const parts = {
+  check: part('check', 'quick', () => script('scripts/check.mjs')),
+  unit: part('unit', 'quick', () => vitest(['unit'])),
+  clients: part('node', 'quick', () => vitest(['node'])),
+  e2e: part('chromium', 'quick', () => vitest(['e2e-quick'])),
+  solutions: part('chromium', 'ci', () => script(lessonsCheck, '--jobs=4', '--no-ways', '/en/')),
+  journeys: part('chromium', 'ci', () => vitest(['e2e'])),
+  // They run in virtual time, so they can wait for the CPU as long as it takes.
+  drills: { ...part('node', 'ci'), needs: [], inBackground: 'scripts/lessons/drills-check.ts' },
+  platform: {
+    ...part('node', 'ci', () => script('src/package/testing/platform/platform-check.ts')),
+    needs: ['programs', 'site'],
+  },
+  interop: part('interop', 'ci', () => vitest(['interop', 'interop-alone'])),
+  install: part('install', 'ci', () => vitest(['install'])),
+  'slow-interop': part('interop', 'slow', () => vitest(['interop-slow'])),
+  'slow-journeys': {
+    ...part('chromium', 'slow', () => vitest(['e2e-slow'])),
+    needs: [...inChromium, 'jars', 'linux'],
+  },
+  lessons: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=3')),
+  commands: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=2', '--text')),
+  container: part('chromium', 'slow', lessonsInContainer),
+  browsers: part('chromium', 'slow', firstLessonEverywhere),
+  'slow-install': part('install', 'slow', () => vitest(['install-slow'])),
+};
+
+/** Suites of release 0.4.0, and the parts that now include them. */
+const formerNames = {
+  comparisons: 'slow-interop',
+  frameworks: 'slow-interop',
+  kills: 'slow-interop',
+  'long-journeys': 'slow-journeys',
+  'java-bridge': 'slow-journeys',
+  'git-install': 'slow-install',
+  embedding: 'slow-install',
+};
+
+/** Returns the parts that the words of a command line select. Throws for an unknown word. */
+export function partsFor(words, includesSlow) {
+  const names = words.length === 0 ? namesWhere(({ depth }) => depth === 'quick') : [];
+  for (const word of words) names.push(...namesFor(word, includesSlow));
+  // `lessons` includes the solutions.
+  const isCovered = (name) => name === 'solutions' && names.includes('lessons');
+  return [...new Set(names)].flatMap((name) => (isCovered(name) ? [] : { name, ...parts[name] }));
+}
+
+function namesFor(word, includesSlow) {
+  if (word === 'all') return Object.keys(parts);
+  if (word === 'ci') return namesWhere(({ depth }) => depth === 'ci');
+  if (Object.hasOwn(suiteNeeds, word))
+    return namesWhere(({ suite, depth }) => suite === word && (includesSlow || depth !== 'slow'));
+  if (Object.hasOwn(parts, word)) return [word];
+  if (Object.hasOwn(formerNames, word)) return [formerNames[word]];
+  throw new RangeError(`There is no suite '${word}', only ${Object.keys(suiteNeeds).join(', ')}.`);
+}
+
+function namesWhere(matches) {
+  return Object.keys(parts).filter((name) => matches(parts[name]));
+}
+
+function part(suite, depth, run) {
+  return { suite, depth, run, needs: suiteNeeds[suite] };
+}
+
+function firstLessonEverywhere() {
+  const outcomes = ['--plain-http', '--webkit', '--firefox', '--webcontainer'].map((flag) =>
+    script(lessonsCheck, '--no-ways', flag, '/zh/00-start/01-first-message/'),
+  );
+  return { isOk: outcomes.every(({ isOk }) => isOk) };
+}
+
+function lessonsInContainer() {
+  const outcomes = ['01-first-message', '02-wordcount-dsl', '03-kraft/02-three-nodes'].map((id) =>
+    script(lessonsCheck, '--no-ways', '--webcontainer', '/en/', id),
+  );
+  return { isOk: outcomes.every(({ isOk }) => isOk) };
+}
