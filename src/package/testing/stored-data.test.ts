@@ -11,6 +11,8 @@ import { openTables } from '../../efak/store/schema.ts';
 import { SqliteDatabase } from '../../efak/store/sqlite-database.ts';
 import { installedFiles, TestEfak } from '../../efak/testing/efak.ts';
 import { MigratingCluster } from '../../kafka/broker/testing/migration/migrating-cluster.ts';
+import { JobQueue } from '../../kafka/broker/testing/share/share-cluster.ts';
+import { startKafka } from '../../kafka/embedded/start-kafka.ts';
 import { startTestCluster, TestCluster } from '../../kafka/testing/cluster.ts';
 import { kafkaConsoleProducer } from '../../kafka/tools/kafka-console-producer.ts';
 import { ToolMachine } from '../../kafka/tools/testing/tool-run.ts';
@@ -81,6 +83,70 @@ test.for(['a clean shutdown', 'a crash'])(
     }
   },
 );
+
+test.for(['a clean shutdown', 'a crash'])(
+  'a log directory of aae22b18 has its users, groups and share group after %s',
+  async (end) => {
+    const cluster = await laterCluster();
+    await unpack('logdir-aae22b18', '.', cluster.files, '/data');
+    if (end === 'a crash') await cluster.files.remove('/data/.kafka_cleanshutdown');
+    await cluster.start();
+    const run = async (line: string) => (await runCommand(cluster, line)).replace(/\s+/g, ' ');
+    for (const [line, ...parts] of [
+      ['kafka-features.sh describe', 'FinalizedVersionLevel: 3.8-IV0'],
+      [
+        'kafka-configs.sh --describe --entity-type users',
+        "'bob' are SCRAM-SHA-512",
+        "'alice' are SCRAM-SHA-256",
+      ],
+      [
+        'kafka-consumer-groups.sh --describe --all-groups',
+        'readers jobs 0 4 10 ',
+        'billing-service-7919 jobs 0 4 10 ',
+      ],
+    ]) {
+      const output = await run(line);
+      for (const part of parts) expect(output).toContain(part);
+    }
+    const queue = new JobQueue(cluster);
+    expect(await queue.lag()).toEqual([3]);
+    const consumer = queue.consumer();
+    const records = await cluster.run(consumer.poll(30_000));
+    expect(records.map(({ offset, deliveryCount }) => `${offset}#${deliveryCount}`)).toEqual([
+      '3#2',
+      '8#2',
+      '9#2',
+    ]);
+  },
+);
+
+test('a registry of aae22b18 has its subjects, levels and deleted ids', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'stored-registry-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  unpackOnDisk('logdir-aae22b18', '.', join(folder, '1'));
+  const kafka = await startKafka({ folder, schemaRegistry: true });
+  onTestFinished(kafka.stop);
+  const get = async (path, init) =>
+    await (await fetch(kafka.schemaRegistryUrl + path, init)).json();
+
+  expect(await get('/subjects')).toEqual(['baskets-value', 'orders-value']);
+  expect(await get('/subjects?deleted=true')).toContain('hidden');
+  expect(await get('/config')).toEqual({ compatibilityLevel: 'FORWARD' });
+  expect(await get('/config/orders-value')).toEqual({ compatibilityLevel: 'FULL_TRANSITIVE' });
+  expect(await get('/subjects/orders-value/versions/2')).toMatchObject({ id: 2 });
+  expect(await get('/schemas/ids/3')).toMatchObject({
+    references: [{ subject: 'orders-value', version: 2 }],
+  });
+  expect(await get('/schemas/ids/4')).toHaveProperty('schema');
+  expect(await get('/schemas/ids/5')).toMatchObject({ error_code: 40403 });
+  const schema = JSON.stringify({ type: 'enum', name: 'New', symbols: ['A'] });
+  const post = {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ schema }),
+  };
+  expect(await get('/subjects/new/versions', post)).toMatchObject({ id: 6 });
+});
 
 test('a group and a transactional id of f787ccfa stay in their partitions, which are not Kafka’s', async () => {
   const cluster = await laterCluster();
@@ -168,10 +234,7 @@ test('a cluster in ZooKeeper mode of f787ccfa migrates to KRaft', async () => {
 test('a Streams application of 999e0cc counts on from its state', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'stored-state-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const { path, type, data } of entriesOf('streams-999e0cc', 'state')) {
-    if (type === 'directory') mkdirSync(folder + path, { recursive: true });
-    else writeFileSync(folder + path, data ?? '');
-  }
+  unpackOnDisk('streams-999e0cc', 'state', folder);
   // The changelog could hide a database that has become unreadable.
   const database = sqliteStateFolder(join(folder, 'app')).open('1_0');
   expect([database.size('counts'), database.position('counts')]).toEqual([2, 2]);
@@ -230,6 +293,13 @@ function entriesOf(sample: string, folder: string) {
   return parseTar(new Uint8Array(gunzipSync(archive)))
     .filter(({ name }) => name.startsWith(folder))
     .map((entry) => ({ ...entry, path: entry.name.slice(folder.length).replace(/^\/?/, '/') }));
+}
+
+function unpackOnDisk(sample: string, folder: string, into: string) {
+  for (const { path, type, data } of entriesOf(sample, folder)) {
+    if (type === 'directory') mkdirSync(into + path, { recursive: true });
+    else writeFileSync(into + path, data ?? '');
+  }
 }
 
 async function unpack(sample: string, folder: string, files: FileSystem, into = '') {

@@ -51,18 +51,18 @@ test('a profile of 999e0cc shows its ticks, files and records, also after more w
   expect(await exec('cat notes.txt')).toBe('我的笔记\n');
 });
 
-test('a profile of f787ccfa shows its ticks, files, records and unsaved text', async () => {
-  const { page, exec, expectTicks } = await openWith(
-    'f787ccfa',
-    '/en/01-performance/01-first-run/',
-  );
-  await expectTicks(['broker', 'topic']);
-  const read =
-    'kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic test --partition 0 --offset 0 --max-messages 1';
-  expect(await exec(`cat notes.txt; ${read}`)).toBe('我的笔记\n你好\n');
-  await page.evaluate("lab.openFile('worker1', '/home/learner/notes.txt')");
-  await page.locator('.cm-content', { hasText: '未保存' }).waitFor();
-});
+test.for(['f787ccfa', 'aae22b18'])(
+  'a profile of %s shows its ticks, files, records and unsaved text',
+  async (release) => {
+    const { page, exec, expectTicks } = await openWith(release, '/en/01-performance/01-first-run/');
+    await expectTicks(['broker', 'topic']);
+    const read =
+      'kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic test --partition 0 --offset 0 --max-messages 1';
+    expect(await exec(`cat notes.txt; ${read}`)).toBe('我的笔记\n你好\n');
+    await page.evaluate("lab.openFile('worker1', '/home/learner/notes.txt')");
+    await page.locator('.cm-content', { hasText: '未保存' }).waitFor();
+  },
+);
 
 test('a progress file of f787ccfa is imported with its ticks and files', async () => {
   const { page, context } = await site.open('/en/progress/');
