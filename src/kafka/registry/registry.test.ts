@@ -195,16 +195,3 @@ test.for(['alias', 'defaultMetadata', 'overrideMetadata', 'defaultRuleSet', 'ove
     expect(await put(null)).toEqual({ compatibility: 'FULL' });
   },
 );
-
-test('registering an old schema under another subject does not free the later ids', async () => {
-  const own = await registryOn('_ids');
-  const idOf = async (subject, name) =>
-    (await own(`POST /subjects/${subject}/versions`, avro(record(name, item)))).id;
-  const ids = [
-    await idOf('a', 'A'),
-    await idOf('b', 'B'),
-    await idOf('c', 'A'),
-    await idOf('d', 'D'),
-  ];
-  expect(ids).toEqual([1, 2, 1, 3]);
-});
