@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { packageRoot } from '../server/package-root.ts';
+import { missingLicences } from './missing-licences.ts';
 
 export const licencesFile = 'third-party-licences.txt';
 
@@ -25,5 +26,7 @@ function licenceOf(directory: string): string {
   const texts = readdirSync(directory, { withFileTypes: true })
     .filter((each) => each.isFile() && /^(licen[cs]e|copying|notice)/i.test(each.name))
     .map((each) => read(each.name));
-  return [`===== ${name} ${version} (${license})`, ...texts].join('\n\n');
+  return [`===== ${name} ${version} (${license})`, ...texts, ...(missingLicences[name] ?? [])].join(
+    '\n\n',
+  );
 }
