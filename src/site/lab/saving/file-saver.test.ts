@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { FileError } from '../../../base/file-system.ts';
 import { listOf } from '../../work/file-list.ts';
 import { withTaken } from '../../work/merge-files.ts';
 import { changeProgress, forgetProgress, readProgress } from '../../work/progress-store.ts';
@@ -73,4 +74,34 @@ test('a file that is not UTF-8 is named as left out, and not stored with damaged
   await saver.flush();
   const { files, leftOut } = await readProgress(lesson);
   expect([listOf(files), leftOut]).toEqual([{}, [`worker1${path}`]]);
+});
+
+test('the large files of a renamed directory are named as left out under their new path', async () => {
+  const documentElement = { hasAttribute: () => true };
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { documentElement }));
+  const lesson = { id: '1/renamed', contentHash: '' };
+  onTestFinished(() => forgetProgress(lesson.id).finally(vi.unstubAllGlobals));
+  const paths = ['data/big.csv', 'orders-0/00000000000000000000.log'].map(
+    (it) => `/home/learner/new/${it}`,
+  );
+  const namesIn = (directory) =>
+    paths
+      .filter((it) => it.startsWith(`${directory}/`))
+      .map((it) => it.slice(directory.length + 1).split('/'));
+  const watchers = [];
+  const machine = bootFrom({ text: 'old' });
+  Object.assign(machine.files, {
+    watch: (_machine, _path, onChange) => watchers.push(onChange) && (() => {}),
+    list: async (_machine, directory) =>
+      namesIn(directory).map(([name, below]) => ({ name, kind: below ? 'directory' : 'file' })),
+    async read(_machine, file) {
+      if (paths.includes(file)) return new Uint8Array(300_000).fill(65);
+      throw new Error(file, { cause: new FileError('EISDIR', file, 'Is a directory') });
+    },
+  });
+  const saver = new FileSaver(machine, lesson, 'slot');
+  await saver.start();
+  watchers[0]('/home/learner/new');
+  await saver.close();
+  expect((await readProgress(lesson)).leftOut).toEqual([`worker1${paths[0]}`]);
 });

@@ -24,6 +24,8 @@ type Content = { readonly text: string } | 'missing' | 'directory' | 'other';
 /** The folders with the learner's files. Logs and topics are not part of this. */
 const folders = [homeFolder, configFolder];
 const settleMs = 400;
+/** The files of a partition. They are large, and not the learner's work. */
+const brokerData = /-\d+\/\d{20}[.-][^/]+$/;
 
 /**
  * Copies the text files that the learner changes to the lesson's progress, once they have stayed the same for 400 ms.
@@ -161,6 +163,8 @@ export class FileSaver {
       contents.push([key, await this.#read(key)]);
     }
     if (contents.length === 0) return;
+    for (const [key, content] of [...contents])
+      if (content === 'directory') contents.push(...(await this.#leftOutIn(key)));
     await this.#begin();
     for (const [key, content] of contents) {
       this.#edited.add(key);
@@ -174,6 +178,21 @@ export class FileSaver {
         progress,
       ),
     );
+  }
+
+  /** Finds the files in a directory that cannot be stored. A rename reports only the directory, and they have no hash. */
+  async #leftOutIn(directory: string): Promise<(readonly [string, Content])[]> {
+    const { machine, path } = placeOf(directory);
+    // The directory can be gone again, and its removal is then reported too.
+    const entries = await this.#sandbox.files.list(machine, path).catch(() => []);
+    const found: (readonly [string, Content])[] = [];
+    for (const { name, kind } of entries) {
+      const key = `${directory}/${name}`;
+      if (name === 'node_modules' || brokerData.test(key)) continue;
+      if (kind === 'directory') found.push(...(await this.#leftOutIn(key)));
+      else if ((await this.#read(key)) === 'other') found.push([key, 'other']);
+    }
+    return found;
   }
 
   /** Keeps the class from bringing the old text back. */
