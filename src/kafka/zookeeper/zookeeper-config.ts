@@ -103,8 +103,13 @@ async function readSaslUsers(
 ): Promise<ReadonlyMap<string, string>> {
   const text = path === undefined ? '' : await readTextFile(files, path);
   const [section = ''] = /^\s*Server\s*\{("[^"]*"|[^"}])*/m.exec(text) ?? [];
-  const options = section.matchAll(/^\s*user_([^\s=]+)\s*=\s*"([^"]*)"/gm);
-  return new Map(Array.from(options, ([, user = '', password = '']) => [user, password]));
+  // Comments and other quoted values match too, so that no user is found inside them.
+  const pieces = section.matchAll(
+    /\/\/.*|\/\*[\s\S]*?\*\/|"[^"]*"|\buser_([^\s=]+)\s*=\s*"([^"]*)"/g,
+  );
+  return new Map(
+    [...pieces].flatMap(([, user, password = '']) => (user ? [[user, password]] : [])),
+  );
 }
 
 function toNumber(name: string, value: string | number | undefined): number {
