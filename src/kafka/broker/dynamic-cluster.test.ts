@@ -99,4 +99,5 @@ test('a broker with the id of the active controller backs off, and its start fai
     'controller.quorum.bootstrap.servers': 'worker1:9093',
   });
   await expect(cluster.run(starting)).rejects.toThrow('while waiting for the controller');
+  expect(cluster.logLines.filter((line) => line.includes('also has node.id=1'))).toHaveLength(1);
 });

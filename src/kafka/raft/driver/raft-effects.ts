@@ -2,7 +2,7 @@ import type { ControlBatchPlace } from '../../protocol/records/control-records.t
 import { encodeEpochStart, encodeVotersBatch } from '../log/raft-batches.ts';
 import type { OffsetAndEpoch } from '../log/raft-log.ts';
 import type { QuorumRole } from '../quorum/quorum-role.ts';
-import { leaderIdOf } from '../quorum/quorum-transitions.ts';
+import { isVoter, leaderIdOf } from '../quorum/quorum-transitions.ts';
 import type { QuorumEffect, QuorumEvent, QuorumState } from '../quorum/quorum-types.ts';
 import type { RaftRequest } from '../quorum/raft-messages.ts';
 import type { VoterLog } from '../voters/voter-log.ts';
@@ -123,6 +123,10 @@ export class RaftEffects {
   #send(to: number, request: RaftRequest): void {
     this.#parts.transport.send(to, request).then(
       (response) => {
+        const { state, lines } = this.#parts;
+        // A voter may have led that epoch itself.
+        const isNewcomer = state.role.kind === 'unattached' && !isVoter(state);
+        if (isNewcomer && response.leaderId === state.nodeId) lines.leaderIsDouble();
         this.#parts.post({
           kind: 'response',
           from: to,

@@ -64,6 +64,17 @@ export class RaftLogLines {
     );
   }
 
+  /** Logs once why this node cannot follow the leader. */
+  leaderIsDouble(): void {
+    if (this.#hasSaidDouble) return;
+    this.#hasSaidDouble = true;
+    const { nodeId } = this.#ports;
+    this.say(
+      'WARN',
+      `The active controller also has node.id=${nodeId}. Give this node another id.`,
+    );
+  }
+
   say(level: LogLevel, message: string, source = clientSource): void {
     const { logger, nodeId } = this.#ports;
     logger.log(level, source, `[RaftManager id=${nodeId}] ${message}`);
