@@ -96,6 +96,11 @@ test('--standalone stores localhost for a listener on all addresses, as Kafka 4.
   expect(Buffer.from(await readFile(files, snapshot)).toString()).toContain('localhost');
 });
 
+test('--feature share.version warns that it has no effect', async () => {
+  const { exitCode, stderr } = await format('--feature', 'share.version=1');
+  expect([exitCode, stderr]).toEqual([0, expect.stringContaining('kafka-features.sh')]);
+});
+
 test('without options for voters, the result is that of 3.8', async () => {
   const { stdout, files } = await format();
   expect(stdout).toBe(

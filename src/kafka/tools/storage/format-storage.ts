@@ -45,6 +45,11 @@ export async function formatStorage(call: ArgparseCall, config: KafkaConfig): Pr
   }
   const voters = initialVoters(call, config);
   checkKraftVersion(parsed, voters !== undefined, refuse);
+  if (parsed.values.get('feature')?.some((each) => each.startsWith('share.version='))) {
+    output.err(
+      'WARNING: format ignores share.version. Enable it with kafka-features.sh once the cluster runs.',
+    );
+  }
   const { nodeId, metadataLogDir } = config;
   const clusterId = parsed.values.get('cluster-id')?.[0] ?? '';
   const directories = await findLogDirectories(ctx, [...config.logDirs, metadataLogDir]);
