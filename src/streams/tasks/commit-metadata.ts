@@ -2,6 +2,7 @@ import { fromBase64, toBase64 } from '../../kafka/protocol/base64.ts';
 import { ByteReader } from '../../kafka/protocol/byte-reader.ts';
 import { ByteWriter, joinChunks } from '../../kafka/protocol/byte-writer.ts';
 import { javaHashCode } from '../records/java-order.ts';
+import { warnOnce } from '../records/warn-once.ts';
 
 /** The data that a task commits with each offset (Java's TopicPartitionMetadata). */
 export interface CommitMetadata {
@@ -33,7 +34,11 @@ export function encodeCommitMetadata({
   progresses,
 }: CommitMetadata): string {
   const text = encode(partitionTimeMs, new Map([...emittedMs, ...progresses]));
-  return text.length <= lengthMax ? text : encode(partitionTimeMs, emittedMs);
+  if (text.length <= lengthMax) return text;
+  warnOnce(
+    'A task has too many windowed operators to commit their stream times. After a restart, its closed windows can accept late records again. Split the topology with repartition().',
+  );
+  return encode(partitionTimeMs, emittedMs);
 }
 
 function encode(partitionTimeMs: number, entries: ReadonlyMap<string, number>): string {
