@@ -1,5 +1,6 @@
+import { join } from 'node:path';
 import type { ExitCode } from '../../base/program.ts';
-import { packageVersion } from '../server/package-root.ts';
+import { packageRoot, packageVersion } from '../server/package-root.ts';
 import { type Command, print, unknown } from './command.ts';
 import { exitAfter, isHelp, runCommand } from './run-command.ts';
 import { runTool, toolNames } from './tools.ts';
@@ -43,5 +44,5 @@ async function overview(commands: Commands): Promise<string> {
   const tools = toolNames()
     .join(' ')
     .replace(/(.{1,76})( |$)/g, '  $1\n');
-  return `Usage: brokerlab COMMAND [ARGUMENTS]\n\n${rows.join('\n')}\n\nKafka's tools:\n${tools}\nBrokerlab's commands and most tools have --help.`;
+  return `Usage: brokerlab COMMAND [ARGUMENTS]\n\n${rows.join('\n')}\n\nKafka's tools:\n${tools}\nBrokerlab's commands and most tools have --help.\nThe manual: ${join(packageRoot, 'docs', 'PACKAGE.md')}`;
 }

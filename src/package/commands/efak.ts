@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
 import { NetworkError } from '../../base/network.ts';
 import { resolvePath } from '../../base/paths.ts';
-import type { ProgramContext } from '../../base/program.ts';
+import type { ExitCode, ProgramContext } from '../../base/program.ts';
 import { StartError } from '../../base/start-error.ts';
 import { type FileLock, lockFile } from '../../efak/programs/lock-file.ts';
 import { StoreError } from '../../efak/store/sql-database.ts';
@@ -20,7 +20,10 @@ const heading = '# Written by `brokerlab efak` at each start.';
 export const efak: Command = {
   summary: 'Runs the monitor EFAK on a cluster.',
   flags: {
-    'bootstrap-server': ['HOST:PORT', 'required; several with commas'],
+    'bootstrap-server': [
+      'HOST:PORT',
+      'several with commas; omit it to use your own DIR/conf/system-config.properties',
+    ],
     'command-config': ['FILE', "a client's properties, for TLS and the login"],
     port: ['N', 'default: 8048'],
     host: ['ADDRESS', 'default: 127.0.0.1'],
@@ -28,6 +31,8 @@ export const efak: Command = {
     set: ['NAME=VALUE', 'a setting of EFAK, such as efak.alert.hosts=HOST; repeatable'],
   },
   async run(args) {
+    const home = resolve(args.text('dir') ?? '.efak');
+    if (hasOwnSettings(home)) return await runWithOwnSettings(home, args);
     const servers = args.text('bootstrap-server') ?? '';
     if (!servers.split(',').every((server) => /^ *[\w.:[\]-]+:\d+ *$/.test(server))) {
       throw new UsageError(
@@ -36,14 +41,13 @@ export const efak: Command = {
     }
     const { host, port } = addressOf(args);
     await requirePort(host, port);
-    const home = resolve(args.text('dir') ?? '.efak');
     const ctx = nodeProgramContext([]);
     const clientFile = args.text('command-config');
     if (clientFile !== undefined && !existsSync(clientFile))
       throw new UsageError(`--command-config: there is no file ${clientFile}.`);
     const lock = await claimHome(ctx, home);
     try {
-      prepareHome(home, [
+      writeSettings(home, [
         'efak.zk.cluster.alias=cluster1',
         `cluster1.efak.bootstrap.servers=${servers}`,
         ...(clientFile ? [`cluster1.efak.client.config=${resolvePath(ctx.cwd, clientFile)}`] : []),
@@ -57,9 +61,7 @@ export const efak: Command = {
         ? ''
         : ' The first login is admin / 123456.';
       print(`EFAK is served at http://${host}:${port}.${login}`);
-      const exitCode = await runScript([join(installed, 'bin', 'ke-server.sh')], { KE_HOME: home });
-      // Ctrl-C is the normal end.
-      return exitCode === 130 ? 0 : exitCode;
+      return await runServer(home);
     } finally {
       await lock.release();
     }
@@ -89,14 +91,8 @@ function toProperty(setting: string): string {
   throw new UsageError('--set must be like efak.alert.hosts=HOST.');
 }
 
-/** Locks the folder's configuration. Rejects with StartError if a user wrote it, or if another EFAK uses the folder. */
+/** Locks the folder's configuration. Rejects with StartError if another EFAK uses the folder. */
 async function claimHome(ctx: ProgramContext, home: string): Promise<FileLock> {
-  const config = join(home, configFile);
-  if (existsSync(config) && !readFileSync(config, 'utf8').startsWith(heading)) {
-    throw new StartError(
-      `${config} has settings of its own. Run ${join(installed, 'bin', 'ke-server.sh')} with KE_HOME=${home}, or choose another --dir.`,
-    );
-  }
   const inHome = (path: string): string => resolvePath(resolvePath(ctx.cwd, home), path);
   let lock: FileLock | undefined;
   try {
@@ -110,10 +106,34 @@ async function claimHome(ctx: ProgramContext, home: string): Promise<FileLock> {
   }
 }
 
-function prepareHome(home: string, settings: readonly string[]): void {
+function hasOwnSettings(home: string): boolean {
+  const config = join(home, configFile);
+  return existsSync(config) && !readFileSync(config, 'utf8').startsWith(heading);
+}
+
+/** Rejects with StartError if a flag would have no effect, or if another EFAK uses the directory. */
+async function runWithOwnSettings(home: string, args: Arguments): Promise<ExitCode> {
+  const flag = Object.keys(efak.flags).find((name) => name !== 'dir' && args.has(name));
+  if (flag !== undefined) {
+    throw new StartError(
+      `${join(home, configFile)} has settings of its own. Leave out --${flag} to use them, or choose another --dir.`,
+    );
+  }
+  const lock = await claimHome(nodeProgramContext([]), home);
+  return await runServer(home).finally(() => lock.release());
+}
+
+function writeSettings(home: string, settings: readonly string[]): void {
   writeFileSync(join(home, configFile), [heading, ...settings, ''].join('\n'));
-  for (const path of ['web', 'libs/sqlite.wasm'])
+}
+
+/** Gives the directory this release's page and SQLite, and runs the server on it. */
+async function runServer(home: string): Promise<ExitCode> {
+  for (const path of home === installed ? [] : ['web', 'libs/sqlite.wasm'])
     cpSync(join(installed, path), join(home, path), { recursive: true });
+  const exitCode = await runScript([join(installed, 'bin', 'ke-server.sh')], { KE_HOME: home });
+  // Ctrl-C is the normal end.
+  return exitCode === 130 ? 0 : exitCode;
 }
 
 /** Prints a warning if none of the servers accepts a connection. */
