@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { Button } from '../../../ui/controls/button.tsx';
+import { ManualLink } from '../../manual/manual-link.tsx';
 
 export interface NoteAction {
   readonly label: string;
@@ -11,6 +12,8 @@ interface Note {
   readonly text: string;
   readonly actions?: readonly NoteAction[];
   readonly isFailure?: boolean;
+  /** True for an error that names no remedy. The note then links to the manual. */
+  readonly isUnexpected?: boolean;
 }
 
 /** The message above the panes. A new one replaces the last. */
@@ -36,7 +39,8 @@ export class LabNotes {
   }
 
   showFailure(error: unknown): void {
-    this.show({ text: error instanceof Error ? error.message : String(error), isFailure: true });
+    const text = error instanceof Error ? error.message : String(error);
+    this.show({ text, isFailure: true, isUnexpected: true });
   }
 }
 
@@ -55,6 +59,7 @@ function NoteView(props: {
   return (
     <p class={isFailure ? 'lab-note is-failure' : 'lab-note'} role="status">
       <span>{text}</span>
+      {note.isUnexpected && <ManualLink topic="labTrouble" />}
       {actions.map((action) => (
         <Button key={action.label} onClick={() => choose(action)}>
           {action.label}

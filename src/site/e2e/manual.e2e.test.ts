@@ -1,0 +1,50 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { problemsInBothSchemes } from '../../testing/browser/axe-problems.ts';
+import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { projectRoot } from '../../testing/project-root.ts';
+
+let site: SiteUnderTest;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+test('a reader follows a released address, changes the language, and searches the manual', async () => {
+  const { page } = await site.open('/manual/');
+  await page.goto(`${site.origin}/manual/drills/`, { waitUntil: 'commit' });
+  await page.waitForURL('**/manual/workbench/#on-call-drills');
+  await expect
+    .poll(() =>
+      page
+        .locator('article img')
+        .first()
+        .evaluate((it) => it.naturalWidth),
+    )
+    .toBeGreaterThan(0);
+  expect(await problemsInBothSchemes(page)).toEqual([]);
+
+  await page.getByRole('link', { name: '中文' }).click();
+  await page.getByRole('heading', { name: '使用实验环境' }).waitFor();
+  await page.getByRole('button', { name: '搜索' }).click();
+  await page.getByRole('combobox').fill('CLASSROOM_DAYS');
+  await page.getByRole('option', { name: '服务器的设置' }).click();
+  await page.waitForURL(/manual\/hosting-zh\/#/);
+});
+
+test('the learner’s guide has a performance test that runs in the playground', async () => {
+  const guide = readFileSync(`${projectRoot}/docs/WORKBENCH.md`, 'utf8');
+  const [, command] = /## Performance tests.*?```sh\n(.*?)```/s.exec(guide)!;
+  const { page } = await site.open('/en/playground/');
+  await page.evaluate('lab.start()');
+  const { stdout } = await page.evaluate(`lab.exec(${JSON.stringify(command)})`);
+  expect(stdout).toContain('50000 records sent');
+});
+
+test('the site credits what it contains', async () => {
+  const notice = await fetch(`${site.origin}/NOTICE`);
+  expect(await notice.text()).toContain('The Apache Software Foundation');
+  const licences = readFileSync(`${projectRoot}/dist/third-party-licences.txt`, 'utf8');
+  const withoutText = licences.split('\n\n===== ').filter((each) => !each.trim().includes('\n'));
+  expect(withoutText.slice(1)).toEqual([]);
+});
