@@ -1,3 +1,7 @@
+// Commits are all that EFAK sees of a consumer. So one that crashes and restarts several times a minute can show as
+// rebalancing or stopped, and one that commits without joining, such as Flink's, looks stopped until its second
+// commit.
+
 /** How the lag of one partition develops. */
 export type PartitionTrend =
   | 'up-to-date'

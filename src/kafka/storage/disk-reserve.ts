@@ -1,6 +1,10 @@
 import type { FileSystem, RandomAccessFile } from '../../base/file-system.ts';
 import { DiskFullError, isNoSpace } from './disk-full.ts';
 
+// A node stops when its metadata log has used up the reserve, so the active controller pauses its NoOpRecords (about
+// 0.5 MB an hour) until its own is refilled. A directory that is full at its first start has no reserve. A file system
+// that compresses or has snapshots may free nothing when the reserve shrinks.
+
 const reserveName = '.reserve';
 const reserveBytes = 1_048_576;
 /** The block size of most file systems. Space is released in small steps, because other programs may take the rest. */

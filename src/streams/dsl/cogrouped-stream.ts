@@ -19,6 +19,8 @@ import { StoreView } from './store-view.ts';
 import type { GroupInput, StreamAggregator } from './stream-aggregator.ts';
 import { EmitStrategy, SessionWindows, type SlidingWindows, type TimeWindows } from './windows.ts';
 
+// The streams need equal partition counts only after automatic repartitioning. Java also requires that before it.
+
 const prefix = 'COGROUPKSTREAM-AGGREGATE-';
 
 /** Implements `cogroup` (KIP-150): each stream has its own processor, and all share one store. */

@@ -22,6 +22,8 @@ import { processorNode } from './processor-node.ts';
 import type { Suppressed } from './suppressed.ts';
 import { Change, type TableView, type ValueGetter } from './table-view.ts';
 
+// While an update is forwarded, a lookup of its key finds the latest value. Java finds the previous one.
+
 /** Implements `suppress`: delays a table's changes and forwards only the last one of each key. */
 export function suppressTable<K, V>(
   builder: GraphBuilder,

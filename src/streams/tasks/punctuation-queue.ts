@@ -1,5 +1,7 @@
 import type { Cancellable, Punctuator } from '../topology/processor.ts';
 
+// Punctuators with the same due time run in the order of scheduling. In Java, their order can change.
+
 interface Schedule {
   atMs: number;
   readonly intervalMs: number;

@@ -5,6 +5,9 @@ import {
 import type { NodeRequestContext } from '../network/request-context.ts';
 import { route } from '../network/route.ts';
 
+// Adding a voter waits for the commit for up to 30 s, as removing one does. Kafka 3.9 waits for
+// `controller.quorum.request.timeout.ms`.
+
 /**
  * AddRaftVoter (80), v0
  *

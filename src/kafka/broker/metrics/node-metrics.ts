@@ -13,6 +13,9 @@ import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { RequestMetrics } from './request-metrics.ts';
 import type { TopicMetrics, TopicTotals } from './topic-metrics.ts';
 
+// `TotalFetchRequestsPerSec` counts the partitions that a fetch has read. Kafka also counts a session's unchanged
+// ones.
+
 export interface MeasuredNode {
   readonly ports: Pick<BrokerPorts, 'clock' | 'usage'>;
   readonly requests: RequestMetrics;

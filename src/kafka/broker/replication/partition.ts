@@ -17,6 +17,9 @@ import type {
 } from './partition-types.ts';
 import { type PendingAck, PendingAcks } from './pending-acks.ts';
 
+// A running follower's high watermark moves back only by truncation. Kafka's can briefly follow a new leader's lower
+// one.
+
 /**
  * This broker's replica of a partition, with the partition's metadata (Kafka's `kafka.cluster.Partition`). A leader
  * advances the high watermark to the offset that all in-sync replicas have. This class has no timers.

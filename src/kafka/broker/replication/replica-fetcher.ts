@@ -18,6 +18,9 @@ import {
 import type { ReplicationRules } from './replication-rules.ts';
 import type { Timeouts } from './timeouts.ts';
 
+// Unlike in Kafka, the pause after an error starts at 50 ms and doubles up to `replica.fetch.backoff.ms`. As in Kafka
+// since 2.8, followers truncate by the fetch response and do not send OffsetForLeaderEpoch.
+
 export interface ReplicaFetcherOptions {
   /** For log messages, for example `[ReplicaFetcher replicaId=2, leaderId=1, fetcherId=0]`. */
   readonly name: string;

@@ -16,6 +16,8 @@ import type { BrokerChannels } from '../metadata/channel/broker-channels.ts';
 import { hasPartition } from '../metadata/metadata-lookup.ts';
 import type { MarkerAppender } from './marker-appender.ts';
 
+// Simplified: each transaction's markers are sent separately. Kafka combines several transactions in one request.
+
 export interface MarkerWriterPorts {
   readonly clock: Clock;
   readonly scheduler: Scheduler;

@@ -10,6 +10,9 @@ import {
 import { ignoring } from '../../zookeeper/wire/keeper-error.ts';
 import { changesPath, deleteTopicsPath } from './zk-data.ts';
 
+// Unlike in Kafka, `/admin/reassign_partitions` is deleted when the moves start, and a finished move changes a
+// partition in one step. A topic is deleted at once, even if one of its brokers is down.
+
 /** How long the notification of a changed configuration stays (`ZkNodeChangeNotificationListener`). */
 const NOTIFICATION_MS = 15 * 60_000;
 const PREFERRED_ELECTION = 0;

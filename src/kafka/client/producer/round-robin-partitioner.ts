@@ -1,5 +1,7 @@
 import type { PartitionInfo } from '../connection/client-metadata.ts';
 
+// Java's partitioner skips a partition whenever it starts a batch. This one uses each in turn.
+
 /** Gives each record the next partition that has a leader, as Kafka's RoundRobinPartitioner does. */
 export class RoundRobinPartitioner {
   #count = 0;

@@ -5,6 +5,9 @@ import { noPartitions, type Transaction } from './transaction.ts';
 import type { TransactionConfig } from './transaction-ports.ts';
 import type { TransactionRecord } from './transaction-record.ts';
 
+// A transaction also times out if it has not changed for its timeout on the monotonic clock. Kafka only compares its
+// start time with the wall clock.
+
 export type TransactionDecision = Decision<TransactionRecord>;
 export type TransactionContext = ShardContext<TransactionRecord, TransactionConfig>;
 

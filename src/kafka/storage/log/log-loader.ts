@@ -23,6 +23,11 @@ import { scanBatches } from './segment-reader.ts';
 import { reportBadData, reportCut, scanTail } from './segment-tail.ts';
 import { finishSwaps } from './swap-recovery.ts';
 
+// A flushed segment's indexes are rebuilt if one is malformed, or if `.index` or `.timeindex` is missing. Kafka
+// rebuilds them only for a missing `.index` or a damaged `.txnindex`. In both, that cuts the segment at its first
+// damaged batch, and later segments stay. Cutting an unflushed segment also removes the later ones, which Kafka leaves
+// in those two cases.
+
 export interface LogLoadOptions {
   readonly files: FileSystem;
   readonly clock: Clock;

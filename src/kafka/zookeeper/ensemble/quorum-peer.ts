@@ -22,6 +22,10 @@ import { Expiry } from './expiry.ts';
 import { PeerLinks } from './peer-links.ts';
 import { raftTransport, serveRaftRequest } from './raft-calls.ts';
 
+// Unlike in ZooKeeper, servers use only the first port of a `server.` line, and `initLimit` has no effect. Followers
+// start an election 1 to 2 s after the leader fails, and epochs may grow by more than one. Writes of one connection
+// are not pipelined, and `sync` goes through the log.
+
 /** A server that is `looking` for a leader serves no clients. */
 export type PeerMode = 'standalone' | 'leader' | 'follower' | 'looking';
 

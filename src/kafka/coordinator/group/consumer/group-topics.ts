@@ -1,3 +1,6 @@
+// Simplified: Kafka 4 stores the topics of a regular expression in records of their own (key type 16). Here they are
+// found again after a failover, which starts a new group epoch.
+
 /** Port: the topics of the cluster, as far as consumer groups need them. */
 export interface GroupTopics {
   /** Another value after each change of a topic. Compared by identity. */

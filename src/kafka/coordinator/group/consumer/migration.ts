@@ -7,6 +7,9 @@ import type { GroupTopics } from './group-topics.ts';
 import { fromLists } from './partition-sets.ts';
 import { assignmentBytes, assignmentOf, subscriptionOf } from './subscription-bytes.ts';
 
+// Simplified: a downgrade takes two writes. The last member with the new protocol leaves, then the group is converted.
+// Kafka does both in one.
+
 /** Whether a member with the new protocol may turn this classic group into a consumer group. */
 export function canUpgrade(group: ClassicGroup, { config }: GroupContext): boolean {
   const { migrationPolicy, maxSize } = config.consumer;
