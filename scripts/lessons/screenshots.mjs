@@ -1,22 +1,66 @@
-// `npm run screenshots` takes the README's pictures of a running lab, in light and dark.
+// `npm run screenshots [-- lab class efak]` takes the pictures of the README and the manual.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { Kafka, logLevel } from 'kafkajs';
+import { WebSocket } from 'ws';
+import { freePort } from '../../src/base/host/nodejs/free-port.ts';
+import { startKafka } from '../../src/kafka/embedded/start-kafka.ts';
 import { createSiteServer } from '../../src/package/server/site-server.ts';
 import { launchChromium } from '../../src/testing/browser/chromium.ts';
 import { buildSandboxesIfNeeded, buildSiteIfNeeded, root } from '../lib.mjs';
 
-const lesson = '/en/04-streams/02-wordcount-dsl/';
 const commandMs = 5000;
+const pictures = { lab: takeLab, class: takeClass, efak: takeEfak };
+const wanted = process.argv.slice(2);
 
 buildSandboxesIfNeeded();
 buildSiteIfNeeded();
-const server = createSiteServer().listen(0, '127.0.0.1');
-await new Promise((resolve) => server.once('listening', resolve));
+const scratch = mkdtempSync(join(tmpdir(), 'screenshots-'));
+const servers = [];
 const browser = await launchChromium();
-for (const colorScheme of ['light', 'dark']) {
-  const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, colorScheme });
-  const page = await context.newPage();
-  await page.goto(`http://localhost:${server.address().port}${lesson}`);
+try {
+  for (const [name, take] of Object.entries(pictures))
+    if (wanted.length === 0 || wanted.includes(name)) await take();
+} finally {
+  await browser.close();
+  await Promise.all(servers.map((server) => server.kill() && once(server, 'exit')));
+  rmSync(scratch, { recursive: true, force: true });
+}
+process.exit(0);
+
+async function open(url, width, height) {
+  const page = await browser.newPage({ viewport: { width, height }, locale: 'en' });
+  await page.goto(url);
+  return page;
+}
+
+function save(page, name) {
+  return page.screenshot({ path: join(root, 'docs', `${name}.png`) });
+}
+
+/** Runs a command of `brokerlab` until this script ends. Resolves with the match of `ready` in its output. */
+async function serve(args, env, ready) {
+  const child = spawn(process.execPath, ['src/package/bin/brokerlab.ts', ...args], {
+    cwd: root,
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  servers.push(child);
+  let output = '';
+  child.stdout.on('data', (text) => (output += text));
+  while (!ready.test(output)) await once(child.stdout, 'data');
+  return ready.exec(output);
+}
+
+async function takeLab() {
+  const server = createSiteServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const url = `http://localhost:${server.address().port}/en/04-streams/02-wordcount-dsl/`;
+  const page = await open(url, 1680, 900);
   await page.evaluate('lab.start()');
   await page.evaluate("lab.solve('topics')");
   await page.getByTitle('Close Show me').click();
@@ -26,9 +70,65 @@ for (const colorScheme of ['light', 'dark']) {
   }
   await page.locator('.line-notes samp', { hasText: 'streams: 1' }).first().waitFor();
   await page.locator('#run').evaluate((step) => step.scrollIntoView());
-  await pause(commandMs);
-  await page.screenshot({ path: join(root, 'docs', `lab-${colorScheme}.png`) });
-  await context.close();
+  for (const colorScheme of ['light', 'dark']) {
+    await page.emulateMedia({ colorScheme });
+    await pause(commandMs);
+    await save(page, `lab-${colorScheme}`);
+  }
+  await page.close();
 }
-await browser.close();
-process.exit(0);
+
+/** The learners are scripted clients, at different steps of the first lesson. */
+async function takeClass() {
+  const env = { HOST: '127.0.0.1', PORT: '0', CLASSROOM_FOLDER: join(scratch, 'class') };
+  const printed = /and type\s+(\S+).*You open\s+(\S+)\s/s;
+  const [, code, link] = await serve(['serve', '--classroom'], env, printed);
+  const { origin, host } = new URL(link);
+  const lesson = '00-start/01-first-message';
+  const steps = ['broker', 'write', 'read', 'kept', 'group', 'task', 'incident'];
+  for (const [index, passedCount] of [4, 3, 1, 5, 3, 2, 4, 6].entries()) {
+    const socket = new WebSocket(`ws://${host}/classroom`, { origin });
+    const say = (message) => socket.send(JSON.stringify(message));
+    await once(socket, 'open');
+    say({ type: 'join', code, name: `Learner ${index + 1}` });
+    await once(socket, 'message');
+    for (const step of steps.slice(0, passedCount))
+      say({ type: 'checked', lesson, step, passed: true, found: '' });
+    say({ type: 'at', lesson, step: steps[passedCount] });
+    if (passedCount === 2) say({ type: 'ask', question: 'Why does my consumer print nothing?' });
+  }
+  const page = await open(link, 1280, 640);
+  await page.locator('[data-learner]').filter({ hasText: 'Learner 6' }).last().click();
+  await pause(1000);
+  await save(page, 'class');
+  await page.close();
+}
+
+/** A consumer that is slower than its producer. */
+async function takeEfak() {
+  const { bootstrapServers } = await startKafka({ topics: [{ name: 'orders', partitions: 3 }] });
+  const port = await freePort();
+  const flags = { 'bootstrap-server': bootstrapServers, port, dir: join(scratch, 'efak') };
+  const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+  await serve(['efak', ...args], {}, /EFAK listens/);
+  const kafka = new Kafka({ brokers: [bootstrapServers], logLevel: logLevel.NOTHING });
+  const [producer, consumer] = [kafka.producer(), kafka.consumer({ groupId: 'billing' })];
+  await Promise.all([producer.connect(), consumer.subscribe({ topic: 'orders' })]);
+  await consumer.run({
+    autoCommitInterval: 500,
+    partitionsConsumedConcurrently: 3,
+    eachMessage: () => pause(100),
+  });
+  const messages = Array.from({ length: 45 }, () => ({ value: '{"item":"tea"}' }));
+  setInterval(() => producer.send({ topic: 'orders', messages }), 1000);
+
+  const page = await open(`http://127.0.0.1:${port}/`, 1280, 720);
+  const post = (path, data) => page.request.post(`http://127.0.0.1:${port}/api/${path}`, { data });
+  await post('session', { username: 'admin', password: '123456' });
+  await post('password', { current: '123456', password: 'only for a picture' });
+  await page.reload();
+  await pause(90_000);
+  await page.getByRole('link', { name: 'billing' }).first().click();
+  await pause(commandMs);
+  await save(page, 'efak');
+}
