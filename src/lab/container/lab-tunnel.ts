@@ -5,6 +5,8 @@ import type { Signal } from '../../base/program.ts';
 import type { ProcessContext } from '../runtime/process/process-context.ts';
 import { greetingBytes, type LabLink } from './join-lab.ts';
 
+const wishes = ['connect ', 'signals '];
+
 /**
  * A TCP port in the container that leads into the lab's network. Its connections belong to one process of the lab, so
  * cut and slow links apply. Every process of the container may connect. `join-lab.ts` is the other end.
@@ -52,15 +54,33 @@ export class LabTunnel {
       this.#sockets.delete(socket);
       this.#signalled.delete(socket);
     });
-    let greeting: Buffer | null = socket.read(greetingBytes);
-    for (; greeting === null; greeting = socket.read(greetingBytes)) await once(socket, 'readable');
-    const [wish, host = '', port] = greeting.toString().split(' ');
-    if (wish === 'signals') this.#signalled.add(socket);
+    const [wish, host = '', port] = (await readGreeting(socket)).split(' ');
+    if (wish === 'signals') this.#signalled.add(socket.resume());
     else if (wish === 'connect')
       join(socket, await this.#ctx.network.connect({ host, port: Number(port) }));
-    // A WebContainer sends `GET /` to every port that opens.
     else socket.destroy();
   }
+}
+
+/**
+ * Reads the greeting and leaves later bytes in the socket. Returns '' if the peer closes first, and as soon as it is
+ * clear that the peer sends something else: a WebContainer sends `GET /` to every port that opens.
+ */
+function readGreeting(socket: Socket): Promise<string> {
+  return new Promise((resolve) => {
+    let received = Buffer.alloc(0);
+    const onEnd = () => resolve('');
+    const onData = (chunk: Buffer) => {
+      received = Buffer.concat([received, chunk]);
+      const text = received.toString('latin1', 0, greetingBytes);
+      const isGreeting = wishes.some((wish) => wish.startsWith(text.slice(0, wish.length)));
+      if (isGreeting && received.length < greetingBytes) return;
+      socket.pause().off('data', onData).off('end', onEnd).off('close', onEnd);
+      if (greetingBytes < received.length) socket.unshift(received.subarray(greetingBytes));
+      resolve(isGreeting ? text : '');
+    };
+    socket.on('data', onData).on('end', onEnd).on('close', onEnd);
+  });
 }
 
 function join(socket: Socket, connection: Connection): void {
