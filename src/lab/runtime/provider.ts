@@ -78,6 +78,8 @@ export interface SpaceUser {
   /** For a topic, one of the machines that have a replica. */
   readonly machine: string;
   readonly sizeBytes: number;
+  /** For a topic, how many copies of a partition are on the disk. */
+  readonly replicas?: number;
 }
 
 export type SavingState =

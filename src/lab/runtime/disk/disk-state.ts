@@ -5,18 +5,22 @@ import { FileError } from '../../../base/file-system.ts';
  * wait for an answer.
  * - `behind`: the store is slower than the writers, who have to wait.
  * - `full`: only the reserve is left.
- * - `exhausted`: no file may grow.
+ * - `exhausted`: only the cluster's metadata may grow.
  */
 export type DiskState = 'ready' | 'behind' | 'full' | 'exhausted';
 
 const reserveFileBytesMax = 16_777_216;
+/** ZooKeeper's log has the layout of a partition of this topic. */
+const zooKeeperLog = 'txnlog';
+/** A controller or a ZooKeeper server exits if it cannot write here. */
+const metadataPath = new RegExp(`/(__cluster_metadata|${zooKeeperLog})-0/[^/]+$`);
 
 /**
  * Throws FileError ENOSPC if a file may not grow to this size. The reserve is for small files and Kafka's internal
  * topics. So on a full disk the editor still saves, and a cluster can still delete a topic.
  */
 export function checkSpace(state: DiskState, path: string, sizeBytes: number): void {
-  if (state === 'ready' || state === 'behind') return;
+  if (state === 'ready' || state === 'behind' || metadataPath.test(path)) return;
   const topic = path.endsWith('.log') ? partitionOf(path)?.topic : undefined;
   const mayUseReserve = topic === undefined ? sizeBytes <= reserveFileBytesMax : isInternal(topic);
   // A broker finds out by a trial write to this file that it has to remove deleted topics without delay.
@@ -41,6 +45,7 @@ export function partitionOf(path: string): PartitionFolder | undefined {
   return { folder, topic, isDeleted: deleted !== undefined };
 }
 
+/** Whether a cluster needs this log to work. */
 export function isInternal(topic: string): boolean {
-  return topic.startsWith('__');
+  return topic.startsWith('__') || topic === zooKeeperLog;
 }

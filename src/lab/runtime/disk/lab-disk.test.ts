@@ -3,6 +3,7 @@ import { readFile } from '../../../base/file-system.ts';
 import { MemoryBlocks, nextTurn } from '../../testing/memory-blocks.ts';
 import { createPortHost } from '../../testing/port-host.ts';
 import { diskUsage } from '../kernel/disk-usage.ts';
+import { checkSpace } from './disk-state.ts';
 
 const mebibyte = 2 ** 20;
 const segment = '/tmp/logs/test-0/00000000000000000000.log';
@@ -62,6 +63,29 @@ describe.each([true, false])('with shared memory: %s', (sharesMemory) => {
     await log.flush();
     log.write(0, [batch(9)]);
     expect(batch(9).equals(await readFile(writer.files, segment))).toBe(true);
+  });
+
+  test('ZooKeeper writes on a full disk, and its log is not offered as a topic', async () => {
+    const { writer, log } = await open(undefined);
+    await fillDisk(log);
+    await writer.files.makeDirectory('/data/zookeeper/txnlog-0');
+    const txnlog = writer.files.create('/data/zookeeper/txnlog-0/00000000000000000000.log');
+    txnlog.write(0, [0, 1, 2, 3].map(batch));
+    await txnlog.flush();
+    expect(diskUsage(host.kernel).largest.map(({ name }) => name)).toEqual(['test']);
+    expect(() => checkSpace('exhausted', txnlog.path, 1)).not.toThrow();
+  });
+
+  test('the usage counts the replicas of a topic, not its partitions', async () => {
+    const { writer } = await open(undefined);
+    for (const directory of ['/tmp/a/test-0', '/tmp/b/test-0', '/tmp/c/test-1', '/tmp/a/test-1']) {
+      await writer.files.makeDirectory(directory);
+      const file = writer.files.create(`${directory}/00000000000000000000.log`);
+      file.write(0, [batch(1)]);
+      await file.flush();
+    }
+    await writer.files.remove('/tmp/logs/test-0');
+    expect(diskUsage(host.kernel).largest).toMatchObject([{ name: 'test', replicas: 2 }]);
   });
 
   test('a server that writes faster than the store gets no requests until the store has caught up', async () => {

@@ -5,6 +5,8 @@ const probeWrites = 5;
 const probeBytes = 65_536;
 /** A real disk writes the probe in 0.04 ms. In a private window it takes more than 1 ms. */
 const slowWriteMs = 0.4;
+/** More than a disk in memory gets, and more than Chromium allows for a file in a private window. */
+const largeFileBytes = 3 * 2 ** 30;
 
 /** A store in the origin private file system, with a file for each block. Needs a worker in a secure context. */
 export class OpfsBlocks implements BlockStore {
@@ -25,7 +27,10 @@ export class OpfsBlocks implements BlockStore {
     return new OpfsBlocks(await all.getDirectoryHandle(name, { create: true }));
   }
 
-  /** In a private window the files are in the memory of the browser's main process, and each write is a call to it. */
+  /**
+   * In a private window the files are in the memory of the browser's main process, and each write is a call to it. A busy
+   * computer writes slowly too, but it has room for a large file.
+   */
   isMemory(): Promise<boolean> {
     return this.#withFile('probe', { create: true }, (file) => {
       const bytes = new Uint8Array(probeBytes);
@@ -34,7 +39,7 @@ export class OpfsBlocks implements BlockStore {
         file.write(bytes, { at: 0 });
         return performance.now() - startedAtMs;
       });
-      return slowWriteMs < Math.min(...timesMs);
+      return slowWriteMs < Math.min(...timesMs) && !canGrow(file, largeFileBytes);
     });
   }
 
@@ -81,6 +86,18 @@ export class OpfsBlocks implements BlockStore {
     } finally {
       file.close();
     }
+  }
+}
+
+/** Nothing is written, so this is quick on a disk. */
+function canGrow(file: FileSystemSyncAccessHandle, sizeBytes: number): boolean {
+  try {
+    file.truncate(sizeBytes);
+    return file.getSize() === sizeBytes;
+  } catch {
+    return false;
+  } finally {
+    file.truncate(0);
   }
 }
 

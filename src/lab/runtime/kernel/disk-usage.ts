@@ -1,6 +1,10 @@
+import { directoryName } from '../../../base/paths.ts';
 import { isInternal, partitionOf } from '../disk/disk-state.ts';
 import type { DiskUsage, SpaceUser } from '../provider.ts';
 import type { KernelServices } from './kernel-services.ts';
+
+/** The directories of each partition, by its name. */
+type Copies = Map<string, Set<string>>;
 
 const listedMax = 3;
 const listedBytesMin = 1_048_576;
@@ -8,12 +12,14 @@ const listedBytesMin = 1_048_576;
 /** Returns how full the disk is, and the largest topics and files on it. */
 export function diskUsage({ disk, machines }: KernelServices): DiskUsage {
   const users = new Map<string, SpaceUser>();
+  const copies: Copies = new Map();
   for (const { name: machine, files } of machines.values()) {
     for (const [path, node] of files.walk('/')) {
       const user = node.kind === 'file' && userOf(machine, path, node.body.sizeBytes);
       if (!user) continue;
-      const key = user.kind === 'topic' ? user.name : `${machine}:${path}`;
-      users.set(key, { ...user, sizeBytes: user.sizeBytes + (users.get(key)?.sizeBytes ?? 0) });
+      if (user.kind === 'file') users.set(`${machine}:${path}`, user);
+      else
+        users.set(user.name, added(user, users.get(user.name), countCopy(copies, machine, path)));
     }
   }
   const largest = [...users.values()]
@@ -21,6 +27,20 @@ export function diskUsage({ disk, machines }: KernelServices): DiskUsage {
     .sort((a, b) => b.sizeBytes - a.sizeBytes)
     .slice(0, listedMax);
   return { usedBytes: disk.usedBytes, sizeBytes: disk.sizeBytes, isFull: disk.isFull, largest };
+}
+
+function added(file: SpaceUser, topic: SpaceUser | undefined, replicas: number): SpaceUser {
+  const sizeBytes = file.sizeBytes + (topic?.sizeBytes ?? 0);
+  return { ...file, sizeBytes, replicas: Math.max(replicas, topic?.replicas ?? 1) };
+}
+
+/** Notes the directory of a partition's file. Returns how many directories that partition has so far. */
+function countCopy(copies: Copies, machine: string, path: string): number {
+  const directory = directoryName(path);
+  const partition = directory.slice(directory.lastIndexOf('/') + 1);
+  const own = (copies.get(partition) ?? new Set()).add(`${machine}:${directory}`);
+  copies.set(partition, own);
+  return own.size;
 }
 
 /** Returns undefined for a file that the learner must leave to the broker. */

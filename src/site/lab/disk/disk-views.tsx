@@ -71,9 +71,13 @@ export function DiskNotice({ usage, text, hasStoppedTest, onFree }: NoticeProps)
   );
 }
 
-/** Returns how many records of 1,024 bytes fill half of the disk, rounded down to one digit. */
-function recordsThatFit({ sizeBytes }: DiskUsage): string {
-  const digits = String(Math.floor(sizeBytes / 2 / 1024));
+/**
+ * Returns how many records of 1,024 bytes fill half of the disk, with as many replicas as the largest topic has. Rounds
+ * down to one digit.
+ */
+function recordsThatFit({ sizeBytes, largest }: DiskUsage): string {
+  const replicas = largest.find(({ kind }) => kind === 'topic')?.replicas ?? 1;
+  const digits = String(Math.floor(sizeBytes / 2 / 1024 / replicas));
   return digits.charAt(0).padEnd(digits.length, '0');
 }
 
