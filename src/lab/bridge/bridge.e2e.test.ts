@@ -47,13 +47,14 @@ test('a local producer reaches the lab, shows in the frames, and survives a relo
   await producer.connect();
   await send('before');
   await page.locator('#lab').getByText('Produce').filter({ visible: true }).first().waitFor();
+  await send('acknowledged');
   await page.reload();
   await send('重连');
   await page.getByRole('button', { name: 'Bridge on' }).waitFor();
   await exec(
     'kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic local --partition 0 --offset 0 > seen 2>&1 &',
   );
-  await expect.poll(() => exec('cat seen')).toContain('重连');
+  await expect.poll(() => exec('cat seen')).toMatch(/^before\nacknowledged\n重连\n/);
   expect(await exec('node -p "typeof sessionStorage"')).toBe('undefined\n');
   const attempt = (type, path) =>
     exec(`node -p "new ${type}('ws://localhost:${new URL(site.origin).port}${path}').url" 2>&1`);

@@ -117,6 +117,23 @@ test('the page gets only a connection that a client has opened, and it ends with
   await once(client.resume(), 'close');
 });
 
+test('clients wait for a page that reloads, and lose no request', async () => {
+  const { open, token, options, page, client: unclaimed } = await withClient();
+  page.close();
+  await once(page, 'close');
+  const late = connect(options.port, '127.0.0.1');
+  onTestFinished(() => void late.destroy());
+  await once(late, 'connect');
+  const request = Buffer.concat(encodeRequest(metadataRequest, header(12), {}));
+  for (const client of [unclaimed, late]) client.write(request);
+  const tickets = [];
+  const reloaded = await open('/lab', JSON.stringify({ token }));
+  reloaded.on('message', (data) => tickets.push(...[JSON.parse(String(data)).ticket ?? []].flat()));
+  await expect.poll(() => tickets.length).toBe(2);
+  for (const ticket of tickets)
+    expect((await once(await open('/connection', ticket), 'message'))[0]).toEqual(request);
+});
+
 test.each([
   ['brokers', 12, metadataRequest, metadataResponse],
   ['nodeEndpoints', 10, produceRequest, produceResponse],

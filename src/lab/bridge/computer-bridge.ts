@@ -2,14 +2,13 @@ import type { WebSocket } from 'ws';
 import type { Clock } from '../../base/clock.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import { NodeNetwork } from '../../base/host/nodejs/node-network.ts';
-import type { Connection } from '../../base/network.ts';
 import { parseJson } from '../../base/parse-json.ts';
 import { StartError } from '../../base/start-error.ts';
-import { showCode } from '../runtime/computer-protocol.ts';
+import { reloadMsMax, showCode } from '../runtime/computer-protocol.ts';
 import { BrokerPorts, brokersMax, loopback } from './broker-ports.ts';
 import { joinClient } from './join-client.ts';
 import { openPagePort, type Route } from './page-port.ts';
-import { PairedPage } from './paired-page.ts';
+import { clientsMax, type NewClient, PairedPage } from './paired-page.ts';
 import { Pairing } from './pairing.ts';
 
 export interface BridgeOptions {
@@ -33,6 +32,8 @@ export class ComputerBridge implements Disposable {
   readonly #ports: BrokerPorts;
   readonly #listeners: Disposable[] = [];
   #page: PairedPage | undefined;
+  /** While a page reloads: the clients that wait for it, and the timer that gives up. */
+  #held: { readonly clients: NewClient[]; readonly timer: NodeJS.Timeout } | undefined;
   #lastLine = '';
 
   private constructor(options: BridgeOptions) {
@@ -56,7 +57,7 @@ export class ComputerBridge implements Disposable {
   }
 
   dispose(): void {
-    this.#page = undefined;
+    for (const { connection } of this.#takeClients()) connection.dispose();
     for (const listener of this.#listeners) listener.dispose();
   }
 
@@ -65,7 +66,7 @@ export class ComputerBridge implements Disposable {
     const network = new NodeNetwork();
     const listen = async (host: string, port: number) =>
       this.#listeners.push(
-        await network.listen({ host, port }, (client) => this.#accept(client, port)),
+        await network.listen({ host, port }, (connection) => this.#accept({ connection, port })),
       );
     const advice = `The bridge needs ${first} to ${first + brokersMax}. Stop the other program, or choose other ports with --port.`;
     for (let port = first; port <= first + brokersMax; port += 1)
@@ -101,12 +102,17 @@ export class ComputerBridge implements Disposable {
     const { port } = this.#options;
     const page = new PairedPage(socket, origin);
     this.#page?.replace();
+    const waiting = this.#takeClients();
     this.#page = page;
     page.send({ type: 'paired', token: admission.token, port });
     this.#say(`Connected to the lab at ${origin}. Use bootstrap.servers=localhost:${port}`);
+    for (const client of waiting) this.#accept(client);
     socket.once('close', () => {
       if (this.#page !== page) return;
-      this.#page = undefined;
+      const giveUp = () => {
+        for (const client of this.#takeClients()) this.#accept(client);
+      };
+      this.#held = { clients: this.#takeClients(), timer: setTimeout(giveUp, reloadMsMax).unref() };
       this.#say(
         'The lab has disconnected. It reconnects after a reload. To pair again, press Enter.',
       );
@@ -124,10 +130,24 @@ export class ComputerBridge implements Disposable {
     joinClient(client, socket, (...broker) => this.#ports.rename(...broker), report);
   }
 
-  #accept(client: Connection, port: number): void {
-    if (this.#page?.offer(client, this.#ports.advertisedAt(port))) return;
-    client.dispose();
+  /** Some clients do not survive a connection that is reset, so they are held while a page reloads. */
+  #accept(client: NewClient): void {
+    if (this.#page?.offer(client, this.#ports.advertisedAt(client.port))) return;
+    if (this.#held !== undefined && this.#held.clients.length < clientsMax) {
+      this.#held.clients.push(client);
+      return;
+    }
+    client.connection.dispose();
     this.#say(`Refused a client: ${this.#page ? 'too many connections' : 'no lab is connected'}.`);
+  }
+
+  /** Gives up the page, or the wait for it. Returns the clients that it has not served. */
+  #takeClients(): NewClient[] {
+    const clients = [...(this.#page?.leave() ?? []), ...(this.#held?.clients ?? [])];
+    clearTimeout(this.#held?.timer);
+    this.#page = undefined;
+    this.#held = undefined;
+    return clients;
   }
 
   /** Clients retry several times a second, so a line is not repeated. */

@@ -5,6 +5,9 @@ import type { SocketAddress } from '../../base/network.ts';
 
 export const usualPagePort = 19_192;
 
+/** How long a client waits for a page that reloads, and then again for that page's brokers. */
+export const reloadMsMax = 15_000;
+
 export function bridgeUrl(pagePort: number): string {
   return `ws://127.0.0.1:${pagePort}`;
 }

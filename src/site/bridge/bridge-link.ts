@@ -1,5 +1,8 @@
 import { signal } from '@preact/signals';
+import { browserClock } from '../../base/host/browser/browser-clock.ts';
 import { BrowserScheduler } from '../../base/host/browser/browser-scheduler.ts';
+import type { Connection, SocketAddress } from '../../base/network.ts';
+import { sleep } from '../../base/scheduler.ts';
 import {
   type BridgeMessage,
   bridgeUrl,
@@ -7,8 +10,10 @@ import {
   type Refusal,
   readCode,
   refusals,
+  reloadMsMax,
 } from '../../lab/runtime/computer-protocol.ts';
 import { joinWebSocket } from '../../lab/runtime/join-web-socket.ts';
+import { SavedWrites } from '../../lab/runtime/saved-writes.ts';
 import type { RunningLab } from '../lab/running-lab.ts';
 import { readPairing, storePairing } from './stored-pairing.ts';
 
@@ -22,6 +27,7 @@ export type LinkState =
 /** More than a consumer asks for at once. Waiting needs a timer, which is slow while the learner looks at their IDE. */
 const unsentBytesMax = 64 * 2 ** 20;
 const retryMs = 1_000;
+const brokerRetryMs = 250;
 
 /** The page's side of `brokerlab bridge`. It connects the clients that the bridge announces to the lab's brokers. */
 export class BridgeLink {
@@ -29,9 +35,21 @@ export class BridgeLink {
   readonly connections = signal(0);
   /** The address at which the last client found no broker, or '' if it asked for any broker. */
   readonly missing = signal<string | undefined>(undefined);
+  /** Whether the lab acknowledges writes before it has saved them. */
+  readonly isBehind = signal(false);
   readonly #lab: RunningLab;
   readonly #scheduler = new BrowserScheduler();
+  readonly #writes = new SavedWrites({
+    clock: browserClock,
+    scheduler: this.#scheduler,
+    save: async () => await this.#lab.sandbox.saveNow(),
+    onBehind: (isBehind) => {
+      this.isBehind.value = isBehind;
+    },
+  });
   #attempt = new AbortController();
+  /** Until this time, a client waits for a broker that may still be starting. */
+  #startingUntilMs = 0;
 
   constructor(lab: RunningLab) {
     this.#lab = lab;
@@ -46,6 +64,7 @@ export class BridgeLink {
   /** Connects with the token of this tab. */
   resume(): void {
     const pairing = readPairing();
+    this.#startingUntilMs = browserClock.monotonicMs() + reloadMsMax;
     if (pairing === undefined) this.#end('lost');
     else this.#open(pairing.pagePort, { token: pairing.token });
   }
@@ -117,12 +136,22 @@ export class BridgeLink {
     else this.#end(refusal);
   }
 
+  async #connect(broker: SocketAddress | undefined): Promise<Connection | undefined> {
+    const { signal } = this.#attempt;
+    const connect = async () => (await this.#lab.sandbox.control()).connectBroker(broker);
+    for (;;) {
+      const connection = await connect().catch(() => undefined);
+      const isLate = signal.aborted || this.#startingUntilMs <= browserClock.monotonicMs();
+      if (connection !== undefined || isLate) return connection;
+      await sleep(this.#scheduler, brokerRetryMs);
+    }
+  }
+
   async #serve(
     { ticket, broker }: Extract<BridgeMessage, { type: 'client' }>,
     pagePort: number,
   ): Promise<void> {
-    const connect = async () => (await this.#lab.sandbox.control()).connectBroker(broker);
-    const connection = await connect().catch(() => undefined);
+    const connection = await this.#connect(broker);
     const socket = new WebSocket(`${bridgeUrl(pagePort)}/connection`);
     if (connection === undefined) {
       this.missing.value = broker ? `${broker.host}:${broker.port}` : '';
@@ -135,7 +164,7 @@ export class BridgeLink {
     if (broker !== undefined || this.missing.value === '') this.missing.value = undefined;
     this.connections.value += 1;
     socket.addEventListener('close', () => (this.connections.value -= 1));
-    joinWebSocket(connection, socket, {
+    joinWebSocket(this.#writes.guard(connection), socket, {
       greeting: ticket,
       unsentBytesMax,
       scheduler: this.#scheduler,

@@ -35,7 +35,8 @@ function Status({ link, open }: { link: BridgeLink; open(): void }): VNode | nul
   const state = link.state.value;
   const isOn = state.kind === 'on';
   if (!(isOn || 'problem' in state)) return null;
-  const isWell = isOn && link.missing.value === undefined;
+  const isWell = isOn && link.missing.value === undefined && !link.isBehind.value;
+  const onText = link.isBehind.value ? text.barBehind : text.barOn;
   return (
     <button
       type="button"
@@ -44,7 +45,7 @@ function Status({ link, open }: { link: BridgeLink; open(): void }): VNode | nul
       aria-haspopup="dialog"
       onClick={open}
     >
-      {isOn ? text.barOn : text.barOff}
+      {isOn ? onText : text.barOff}
     </button>
   );
 }

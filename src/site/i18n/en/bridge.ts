@@ -14,6 +14,9 @@ export const en = {
   isOn: 'The bridge is on. Give your program this setting, and keep this tab open:',
   connections: 'Open connections: {count}',
   barOn: 'Bridge on',
+  barBehind: 'Bridge on: a reload can lose records',
+  behind:
+    'Your programs write faster than this tab saves. A reload now can lose recent records, even acknowledged ones. Stop the programs a few seconds before you reload.',
   barOff: 'Bridge off',
   noBroker: 'A program tried to connect, but no broker was running in this lab.',
   missingBroker:
