@@ -5,11 +5,13 @@ import type { KeyStoreFile, TlsClientSettings, TlsServerSettings } from './tls.t
 export interface Network {
   /**
    * Accepts connections. Host '' or '0.0.0.0' means all addresses of this machine, port 0 any free port. Rejects with
-   * NetworkError (EADDRINUSE, EADDRNOTAVAIL).
+   * NetworkError (EADDRINUSE, EADDRNOTAVAIL, ENOTFOUND).
    */
   listen(address: SocketAddress, onConnection: (connection: Connection) => void): Promise<Listener>;
   /** Opens a connection. Rejects with NetworkError (ECONNREFUSED, ENOTFOUND, ETIMEDOUT, EHOSTUNREACH). */
   connect(address: SocketAddress, options?: ConnectOptions): Promise<Connection>;
+  /** Returns an address of a host. Rejects with NetworkError (ENOTFOUND). A network that only forwards has none. */
+  lookUp?(host: string): Promise<string>;
   /** Undefined if the host has no TLS. */
   readonly tls?: TlsNetwork;
 }
@@ -98,6 +100,21 @@ export type NetworkErrorCode =
   /** TLS refused the peer, for example its certificate. A retry would fail, too. */
   | 'HANDSHAKE'
   | 'UNKNOWN';
+
+/** Returns false only if the network knows that the name has no address. */
+export async function isResolvable(network: Network, host: string): Promise<boolean> {
+  try {
+    if (!isIpAddress(host)) await network.lookUp?.(host);
+    return true;
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    return error.code !== 'ENOTFOUND';
+  }
+}
+
+export function isIpAddress(host: string): boolean {
+  return /^\d+(\.\d+){3}$|:/.test(host);
+}
 
 export class NetworkError extends Error {
   override readonly name = 'NetworkError';

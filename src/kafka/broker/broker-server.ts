@@ -127,7 +127,7 @@ export class BrokerServer {
       previousBrokerEpoch,
       addresses,
     };
-    await this.#lifecycle.start(registrationOf(this.#config, this.#ports.random, identity));
+    await this.#lifecycle.start(registrationOf(this.#config, this.#ports, identity));
     this.#unfenced.resolve();
     // The replicas wait for this broker's registration, which never comes after `cancelStart`.
     await Promise.race([services.replicas.caughtUp(), this.#cancellation.promise]);

@@ -16,6 +16,7 @@ import { metricsAddressOf, serveMetrics } from './metrics/metrics-listener.ts';
 import { nodeMetrics } from './metrics/node-metrics.ts';
 import { RequestMetrics } from './metrics/request-metrics.ts';
 import { loadMigration } from './migration/load-migration.ts';
+import { advertisedHostOf } from './network/advertised-host.ts';
 import type { BrokerPorts } from './network/broker-ports.ts';
 import type { Interceptor } from './network/request-router.ts';
 import { ControllerStartupError, StartupError } from './network/startup-error.ts';
@@ -68,8 +69,9 @@ export async function startNode(
   for (const warning of unusedConfigWarnings(config.properties)) {
     ports.logger.log('WARN', 'kafka.server.KafkaConfig', warning);
   }
+  const hostname = await advertisedHostOf(ports, config);
   const { unlock, reserves, ...identity } = await claimLogDirs(ports, config, signal);
-  const node = new KafkaNode({ ...ports, reserves }, identity);
+  const node = new KafkaNode({ ...ports, hostname, reserves }, identity);
   node.unlocked = node.ended.then(unlock);
   const stop = () => {
     node.stop().catch((error: unknown) => {

@@ -4,6 +4,7 @@ import { ControllerAdmin } from '../client/admin/controller-admin.ts';
 import type { ClientProperties } from '../client/connection/client-config.ts';
 import { ConfigError } from '../client/connection/client-errors.ts';
 import { withSecurityFiles } from '../client/connection/security-files.ts';
+import { requireBootstrapServers } from './bootstrap-servers.ts';
 import type { JoptCall } from './jopt-tool.ts';
 import { clientPorts, JavaError, readPropertiesFile, type ToolOutput } from './tool.ts';
 import { warnOfUnknownSettings } from './tool-settings.ts';
@@ -42,9 +43,12 @@ export async function useAdmin<T>(
   const kind = bootstrapControllers === undefined ? Admin : ControllerAdmin;
   const ports = clientPorts(ctx, output);
   if (isConfigShared !== true) warnOfUnknownSettings(ports, ['admin'], properties);
-  const admin = await createAdmin(async () =>
-    kind.create(ports, await withSecurityFiles(ctx, properties)),
-  );
+  const admin = await createAdmin(async () => {
+    await requireBootstrapServers(ports, 'admin', properties);
+    return kind.create(ports, await withSecurityFiles(ctx, properties));
+  });
+  // A controller's admin looks up the active controller for each call.
+  admin.client.usesAdvertisedOnly = kind === Admin;
   try {
     return await work(admin);
   } finally {

@@ -7,6 +7,7 @@ import { withSecurityFiles } from '../client/connection/security-files.ts';
 import type { Consumer } from '../client/consumer/consumer.ts';
 import type { PartitionRecords } from '../client/consumer/consumer-types.ts';
 import type { DecodedRecord } from '../protocol/records/record-iterator.ts';
+import { requireBootstrapServers } from './bootstrap-servers.ts';
 import { invalidProperty, readFormatter } from './console/formatter-options.ts';
 import type { MessageFormatter } from './console/message-formatter.ts';
 import { type JoptCall, joptProgram } from './jopt-tool.ts';
@@ -42,10 +43,9 @@ async function run(call: JoptCall): Promise<ExitCode> {
   const properties = await readProperties(call, start);
   const format = await readFormatter(call, 'property');
   try {
-    const consumer = toolConsumer(
-      clientPorts(ctx, output),
-      await withSecurityFiles(ctx, properties),
-    );
+    const ports = clientPorts(ctx, output);
+    await requireBootstrapServers(ports, 'consumer', properties);
+    const consumer = toolConsumer(ports, await withSecurityFiles(ctx, properties));
     await subscribe(options, consumer, start);
     return await consume(call, consumer, format);
   } catch (error) {

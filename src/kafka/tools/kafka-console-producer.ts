@@ -5,6 +5,7 @@ import type { ClientProperties } from '../client/connection/client-config.ts';
 import { withSecurityFiles } from '../client/connection/security-files.ts';
 import type { Producer } from '../client/producer/producer.ts';
 import type { ProducerRecord } from '../client/producer/producer-record.ts';
+import { requireBootstrapServers } from './bootstrap-servers.ts';
 import { type ErrorCall, type JoptCall, joptProgram } from './jopt-tool.ts';
 import { LineParser } from './line-parser.ts';
 import { LineReader } from './line-reader.ts';
@@ -47,7 +48,9 @@ async function run(call: JoptCall): Promise<ExitCode> {
     ...looseKeyValues(options.valuesOf('property')),
   });
   const properties = await withSecurityFiles(ctx, await readProperties(ctx, options));
-  const producer = toolProducer(clientPorts(ctx, output), properties);
+  const ports = clientPorts(ctx, output);
+  await requireBootstrapServers(ports, 'producer', properties);
+  const producer = toolProducer(ports, properties);
   let status: ExitCode | undefined;
   const source = new InterruptibleSource(ctx.stdin);
   const stop = (exitCode: ExitCode) => {

@@ -4,6 +4,7 @@ import { TimeoutError } from '../client/connection/client-errors.ts';
 import { withSecurityFiles } from '../client/connection/security-files.ts';
 import { ShareConsumer } from '../client/share/share-consumer.ts';
 import type { AcknowledgeType, ShareRecord } from '../client/share/share-records.ts';
+import { requireBootstrapServers } from './bootstrap-servers.ts';
 import { invalidProperty, readFormatter } from './console/formatter-options.ts';
 import type { MessageFormatter } from './console/message-formatter.ts';
 import { type JoptCall, joptProgram } from './jopt-tool.ts';
@@ -39,6 +40,7 @@ async function run(call: JoptCall): Promise<ExitCode> {
       ...common
     } = properties;
     warnOfUnknownSettings(ports, ['consumer'], common);
+    await requireBootstrapServers(ports, 'consumer', properties);
     const consumer = new ShareConsumer(ports, await withSecurityFiles(ctx, properties), [topic]);
     return await consume(call, consumer, format);
   } catch (error) {

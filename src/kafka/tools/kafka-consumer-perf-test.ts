@@ -4,6 +4,7 @@ import type { ClientProperties } from '../client/connection/client-config.ts';
 import { withSecurityFiles } from '../client/connection/security-files.ts';
 import type { Consumer } from '../client/consumer/consumer.ts';
 import type { PartitionRecords } from '../client/consumer/consumer-types.ts';
+import { requireBootstrapServers } from './bootstrap-servers.ts';
 import { Usage } from './jopt-tool.ts';
 import { consumerPerfTestOptions } from './options/consumer-perf-test-options.ts';
 import { joptHelp } from './parsers/jopt-help.ts';
@@ -83,6 +84,7 @@ async function measure({ ctx, output, options }: PerfCall): Promise<ExitCode> {
     const reporter = new PerfReporter(ctx);
     const ports = reporter.observing(clientPorts(ctx, output));
     const properties = await withSecurityFiles(ctx, await readProperties(ctx, options));
+    await requireBootstrapServers(ports, 'consumer', properties);
     const consumer = toolConsumer(ports, properties);
     const stats = new ConsumerStats({
       startMs: ctx.clock.nowMs(),

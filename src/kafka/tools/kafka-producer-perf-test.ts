@@ -5,6 +5,7 @@ import type { ClientProperties } from '../client/connection/client-config.ts';
 import { withSecurityFiles } from '../client/connection/security-files.ts';
 import type { Producer } from '../client/producer/producer.ts';
 import type { SendCallback } from '../client/producer/producer-batch.ts';
+import { requireBootstrapServers } from './bootstrap-servers.ts';
 import { producerPerfTestSpec } from './options/producer-perf-test-options.ts';
 import { argparseErrorText, argparseHelp, argparseUsage } from './parsers/argparse-help.ts';
 import { type ArgparseValues, parseArgparse } from './parsers/argparse-parser.ts';
@@ -162,10 +163,9 @@ async function readPayloads(
 async function runLoad(run: PerfRun, properties: ClientProperties): Promise<void> {
   const { ctx, output, options } = run;
   const reporter = new PerfReporter(ctx);
-  const producer = toolProducer(
-    reporter.observing(clientPorts(ctx, output)),
-    await withSecurityFiles(ctx, properties),
-  );
+  const ports = reporter.observing(clientPorts(ctx, output));
+  await requireBootstrapServers(ports, 'producer', properties);
+  const producer = toolProducer(ports, await withSecurityFiles(ctx, properties));
   const stats = new ProducerStats(
     options.recordCount,
     { nowMs: ctx.clock.nowMs(), reportingIntervalMs },

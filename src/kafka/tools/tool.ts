@@ -176,9 +176,9 @@ export function javaNameOf(error: unknown): string | undefined {
  * errors go to standard error.
  */
 export function clientPorts(ctx: ProgramContext, output: ToolOutput): ClientPorts {
-  const { network, clock, scheduler, random } = ctx;
+  const { network, clock, scheduler, random, hostname } = ctx;
   const logger = toolLogger(ctx, output);
-  return { network, clock, scheduler, random, logger, codecs: codecsFor(ctx) };
+  return { network, clock, scheduler, random, hostname, logger, codecs: codecsFor(ctx) };
 }
 
 /** The compression codecs that this host offers. */
@@ -189,9 +189,10 @@ export function codecsFor(ctx: ProgramContext): CompressionCodecs {
 function toolLogger(ctx: ProgramContext, output: ToolOutput): Logger {
   const shown: ReadonlySet<LogLevel> = new Set(['WARN', 'ERROR', 'FATAL']);
   return {
-    log(level, source, message) {
+    log(level, source, message, error) {
       if (!shown.has(level)) return;
       output.err(`[${formatLogTime(ctx.clock.nowMs())}] ${level} ${message} (${source})`);
+      if (error instanceof ClientError) output.err(describeError(error));
     },
   };
 }

@@ -1,3 +1,4 @@
+import { lookup } from 'node:dns/promises';
 import { connect as connectSocket, createServer, type Server } from 'node:net';
 import {
   type Connection,
@@ -72,6 +73,14 @@ export class NodeNetwork implements Network {
         resolve(new NodeConnection(socket));
       });
     });
+  }
+
+  async lookUp(host: string): Promise<string> {
+    try {
+      return (await lookup(this.#resolve(host))).address;
+    } catch (error) {
+      throw toNetworkError(error as Error);
+    }
   }
 
   #resolve(host: string): string {

@@ -1,6 +1,6 @@
 import { assert } from '../../assert.ts';
 import type { Connection, Listener, Network, SocketAddress } from '../../network.ts';
-import { type ConnectOptions, NetworkError } from '../../network.ts';
+import { type ConnectOptions, isIpAddress, NetworkError } from '../../network.ts';
 import { type Random, randomBelow } from '../../random.ts';
 import type { Scheduler } from '../../scheduler.ts';
 import { connectionPair, type VirtualConnection } from './virtual-connection.ts';
@@ -45,6 +45,7 @@ export class VirtualNetwork {
     return {
       listen: (address, onConnection) => this.#listen(name, address, onConnection),
       connect: (address, options) => this.#connect(name, address, options ?? {}),
+      lookUp: async (host) => this.#machineOf(name, host),
     };
   }
 
@@ -122,6 +123,7 @@ export class VirtualNetwork {
     onConnection: (connection: Connection) => void,
   ): Promise<Listener> {
     await undefined;
+    if (!isIpAddress(address.host)) this.#machineOf(host, address.host);
     if (!isOwnAddress(host, address.host)) {
       throw new NetworkError('EADDRNOTAVAIL', `listen EADDRNOTAVAIL: ${format(address)}`);
     }
@@ -143,10 +145,7 @@ export class VirtualNetwork {
     address: SocketAddress,
     options: ConnectOptions,
   ): Promise<Connection> {
-    const to = isLoopback(address.host) ? from : address.host;
-    if (!this.#hosts.has(to)) {
-      throw new NetworkError('ENOTFOUND', `getaddrinfo ENOTFOUND ${address.host}`);
-    }
+    const to = this.#machineOf(from, address.host);
     await this.#handshake(from, to, options);
     const listener = this.#listeners.get(`${to}:${address.port}`);
     if (listener === undefined) {
@@ -163,6 +162,12 @@ export class VirtualNetwork {
     listener.onConnection(far);
     assert(far.isStarted, 'a listener starts a connection in the turn in which it gets it');
     return near;
+  }
+
+  #machineOf(from: string, host: string): string {
+    const machine = isLoopback(host) ? from : host;
+    if (this.#hosts.has(machine)) return machine;
+    throw new NetworkError('ENOTFOUND', `getaddrinfo ENOTFOUND ${host}`);
   }
 
   /** Waits for one round trip, longer while the link is cut. */

@@ -7,6 +7,7 @@ import type { VoterEndpoint } from '../../raft/voters/voter-set.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { EndPoint } from '../config/listener-config.ts';
 import { protocolLevelOf } from '../config/migration-checks.ts';
+import type { BrokerPorts } from '../network/broker-ports.ts';
 
 export interface BrokerIdentity {
   readonly clusterId: string;
@@ -22,7 +23,7 @@ export const metadataVersions = { min: 1, max: 20 } as const;
 /** Returns the request with which this broker registers. */
 export function registrationOf(
   config: KafkaConfig,
-  random: Random,
+  { random, hostname = 'localhost' }: Pick<BrokerPorts, 'random' | 'hostname'>,
   { clusterId, directoryIds, previousBrokerEpoch, addresses }: BrokerIdentity,
 ): BrokerRegistrationRequest {
   const isMigratingZkBroker = config.usesZooKeeper && config.isMigrating;
@@ -31,7 +32,7 @@ export function registrationOf(
     brokerId: config.nodeId,
     clusterId,
     incarnationId: newUuid(random),
-    listeners: listenersOf(config.advertisedListeners, addresses),
+    listeners: listenersOf(config.advertisedListeners, hostname, addresses),
     features: supportedFeatures(
       isMigratingZkBroker ? { min: level, max: level } : metadataVersions,
     ),
@@ -67,11 +68,12 @@ export function controllerRegistrationOf(
 
 function listenersOf(
   endPoints: readonly EndPoint[],
+  hostname: string,
   addresses: ReadonlyMap<string, SocketAddress>,
 ): BrokerRegistrationRequest['listeners'] {
   return endPoints.map(({ listenerName: name, host, port }) => ({
     name,
-    host: host === '' ? 'localhost' : host,
+    host: host || hostname,
     port: port === 0 ? (addresses.get(name)?.port ?? 0) : port,
     securityProtocol: 0,
   }));

@@ -88,7 +88,7 @@ export class MigratingZkBroker extends ZkQuorumNode {
       addresses: new Map(),
     };
     const announcement = {
-      ...registrationOf(config, ports.random, identity),
+      ...registrationOf(config, ports, identity),
       listeners: [],
     };
     await lifecycle.register(announcement).finally(end);

@@ -20,6 +20,8 @@ export interface BrokerPorts {
   readonly random: Random;
   readonly logger: Logger;
   readonly codecs: CompressionCodecs;
+  /** The machine's name, which a listener without a host advertises. The default is `localhost`. */
+  readonly hostname?: string;
   /** Used to lock the log directories. Without it they are not locked. */
   readonly process?: OwnProcess;
   /** Log directory → its reserve for a full disk. `startNode` adds them. */

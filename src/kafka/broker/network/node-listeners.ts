@@ -52,7 +52,7 @@ export async function openListeners(
       const tls = tlsServerOf(config, name);
       const options = { name, listenerType, address: { host, port }, routerFor, tls };
       const listening = sockets.listen(options);
-      addresses.set(name, await listening.catch(refusing(ports, options)));
+      addresses.set(name, await listening.catch(refusing(ports, config, options)));
     }
   } catch (error) {
     sockets.dispose();
@@ -78,17 +78,20 @@ const javaMessages: Partial<Record<NetworkErrorCode, string>> = {
   EADDRINUSE: 'Address already in use',
   EADDRNOTAVAIL: 'Cannot assign requested address',
   EACCES: 'Permission denied',
+  ENOTFOUND: 'Unresolved address',
 };
 
-/** Returns an error handler that converts bind errors to Kafka's chain of three exceptions. */
+/** Returns an error handler that converts bind errors to Kafka's chain of exceptions. */
 function refusing(
   { logger }: BrokerPorts,
+  { usesZooKeeper }: KafkaConfig,
   { name, address: { host, port } }: { readonly name: string; readonly address: SocketAddress },
 ): (error: unknown) => never {
   return (error) => {
-    const reason = error instanceof NetworkError ? javaMessages[error.code] : undefined;
-    if (reason === undefined) throw error;
-    const bind = new StartupError(reason, 'java.net.BindException');
+    if (!(error instanceof NetworkError)) throw error;
+    const reason = javaMessages[error.code] ?? error.message;
+    const kind = error.code === 'ENOTFOUND' ? 'SocketException' : 'BindException';
+    const bind = new StartupError(reason, `java.net.${kind}`);
     const where = `${host === '' ? '0.0.0.0' : host}:${port}`;
     const socket = new StartupError(
       `Socket server failed to bind to ${where}: ${reason}.`,
@@ -97,10 +100,22 @@ function refusing(
     );
     const acceptor = `Unable to start acceptor for ListenerName(${name})`;
     logger.log('ERROR', 'kafka.network.DataPlaneAcceptor', acceptor, socket);
+    const cause = new StartupError(acceptor, undefined, socket);
+    const waiting = 'Received a fatal error while waiting for';
+    if (!usesZooKeeper)
+      throw new StartupError(
+        `${waiting} all of the SocketServer Acceptors to be started`,
+        undefined,
+        cause,
+      );
     throw new StartupError(
-      'Received a fatal error while waiting for all of the SocketServer Acceptors to be started',
+      `${waiting} the SocketServer Acceptors to be started.`,
       undefined,
-      new StartupError(acceptor, undefined, socket),
+      new StartupError(
+        `${cause.javaName}: ${acceptor}`,
+        'java.util.concurrent.CompletionException',
+        cause,
+      ),
     );
   };
 }

@@ -10,6 +10,7 @@ import { ignoring } from '../../zookeeper/wire/keeper-error.ts';
 import { createModes } from '../../zookeeper/wire/messages.ts';
 import type { KafkaConfig } from '../config/kafka-config.ts';
 import type { BrokerPorts } from '../network/broker-ports.ts';
+import { StartupError } from '../network/startup-error.ts';
 import { brokerText } from './zk-data.ts';
 import type { ZkSession } from './zk-session.ts';
 
@@ -43,9 +44,27 @@ export class BrokerRegistry {
     this.#brokers = await readBrokers(this.#zk, { watch: true });
   }
 
+  /**
+   * Rejects with StartupError if another broker has registered one of the configured addresses, and with KeeperError.
+   * KRaft has no such check.
+   */
+  async requireOwnAddresses(): Promise<void> {
+    const { nodeId, advertisedListeners } = this.#config;
+    const textOf = ({ host, port }: SocketAddress) => `${host}:${port}`;
+    const own = advertisedListeners.map(textOf);
+    for (const [id, endpoints] of await readBrokers(this.#zk)) {
+      const common = [...endpoints.values()].map(textOf).filter((each) => own.includes(each));
+      if (id === nodeId || common.length === 0) continue;
+      throw new StartupError(
+        `requirement failed: Configured end points ${common.join()} in advertised listeners are already registered by broker ${id}`,
+        'java.lang.IllegalArgumentException',
+      );
+    }
+  }
+
   /** Creates this broker's znode if it is missing. Returns false if another session has it. Rejects with KeeperError. */
   async register(): Promise<boolean> {
-    const { clock, logger } = this.#ports;
+    const { clock, logger, hostname } = this.#ports;
     const { nodeId } = this.#config;
     const zk = this.#zk;
     const path = `${brokerIdsPath}/${nodeId}`;
@@ -54,7 +73,7 @@ export class BrokerRegistry {
     if (owner === undefined) {
       const parts = [
         creation(path, null, createModes.ephemeral),
-        update(path, brokerText(this.#config, clock.nowMs())),
+        update(path, brokerText(this.#config, clock.nowMs(), hostname)),
       ];
       const isCreated = await transact(zk, parts).then(() => true, ignoring('NodeExists'));
       if (isCreated) logger.log('INFO', source, `Registered broker ${nodeId} at path ${path}`);

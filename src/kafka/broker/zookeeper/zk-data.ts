@@ -28,10 +28,10 @@ export const persistentPaths = [
 
 const PRODUCER_ID_BLOCK_SIZE = 1000;
 
-export function brokerText(config: KafkaConfig, nowMs: number): string {
+export function brokerText(config: KafkaConfig, nowMs: number, hostname = 'localhost'): string {
   const listeners = config.advertisedListeners.map(({ listenerName: name, host, port }) => ({
     name,
-    host: host || 'localhost',
+    host: host || hostname,
     port,
     protocol: config.protocols.get(name),
   }));

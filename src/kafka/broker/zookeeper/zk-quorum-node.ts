@@ -73,6 +73,7 @@ export class ZkQuorumNode implements QuorumNode {
   async start(signal: AbortSignal): Promise<void> {
     let isTaken = false;
     const join = async () => {
+      await this.#registry.requireOwnAddresses();
       isTaken = !(await this.#registry.register());
       return isTaken ? undefined : await this.log.catchUp().then(() => true, ignoring('NoNode'));
     };

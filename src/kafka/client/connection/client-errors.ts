@@ -59,6 +59,13 @@ export class DisconnectedError extends ClientError {
   readonly isRetriable = true;
 }
 
+/** A broker's host name does not resolve. */
+export class UnknownHostError extends ClientError {
+  override readonly name = 'UnknownHostError';
+  readonly javaName = 'java.net.UnknownHostException';
+  readonly isRetriable = true;
+}
+
 /** The client and the broker have no common version of a request. */
 export class UnsupportedVersionError extends ClientError {
   override readonly name = 'UnsupportedVersionError';

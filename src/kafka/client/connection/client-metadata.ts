@@ -191,6 +191,11 @@ export class ClientMetadata {
     return response.topics.filter(({ errorCode }) => errorCode === 0).map(toTopicInfo);
   }
 
+  /** Asks a bootstrap server for the brokers. Rejects with a ClientError. */
+  async discoverBrokers(bootstrap: BrokerConnection): Promise<void> {
+    this.#takeBrokers(await bootstrap.send(metadataCall, { topics: [] }));
+  }
+
   async #refresh(): Promise<void> {
     const asked = [...this.#wanted];
     this.#attemptedAtMs = this.#client.ports.clock.monotonicMs();

@@ -16,6 +16,8 @@ export interface ClientPorts {
   readonly scheduler: Scheduler;
   readonly random: Random;
   readonly logger?: Logger;
+  /** The name of the client's machine. */
+  readonly hostname?: string;
   readonly tokenCallback?: TokenCallback;
   /** Without codecs, the client reads and writes only uncompressed records. */
   readonly codecs?: CompressionCodecs;

@@ -1,6 +1,6 @@
 import type { Disposable } from '../../../base/disposable.ts';
 import type { LogLevel } from '../../../base/logger.ts';
-import { NetworkError, type SocketAddress } from '../../../base/network.ts';
+import { isIpAddress, NetworkError, type SocketAddress } from '../../../base/network.ts';
 import { sleep } from '../../../base/scheduler.ts';
 import type { MessageInput, MessageOf, MessageSchema } from '../../protocol/schema.ts';
 import type { ApiCall } from './api-calls.ts';
@@ -13,6 +13,7 @@ import {
   ConfigError,
   DisconnectedError,
   TimeoutError,
+  UnknownHostError,
 } from './client-errors.ts';
 import { ClientMetadata } from './client-metadata.ts';
 import { type ClientPorts, loggerOf } from './client-ports.ts';
@@ -36,6 +37,11 @@ export class ClusterClient implements Disposable {
   readonly metadata: ClientMetadata;
   /** Why the last login or handshake failed. Undefined once a connection has been opened again. */
   loginFailure: AuthenticationError | undefined;
+  /**
+   * Whether the bootstrap servers only tell the brokers' addresses, as in Java's clients. Otherwise they also serve
+   * requests for any broker, so that a monitor can show a cluster whose advertised addresses are wrong.
+   */
+  usesAdvertisedOnly = false;
   /** The start of each log line, such as `[Producer clientId=producer-1] `. */
   readonly #logPrefix: string;
   readonly #nodes = new Map<number, NodeState>();
@@ -53,8 +59,8 @@ export class ClusterClient implements Disposable {
   }
 
   /** Logs a line that starts with the client's type and id, as Kafka's LogContext does. */
-  log(level: LogLevel, source: string, message: string): void {
-    loggerOf(this.ports).log(level, source, this.#logPrefix + message);
+  log(level: LogLevel, source: string, message: string, error?: unknown): void {
+    loggerOf(this.ports).log(level, source, this.#logPrefix + message, error);
   }
 
   get isClosed(): boolean {
@@ -94,17 +100,37 @@ export class ClusterClient implements Disposable {
    * ClientError.
    */
   async anyConnection(): Promise<BrokerConnection> {
+    const { metadata, config } = this;
+    const bootstrap = config.bootstrapServers.map((_, i) => -1 - i);
+    if (this.usesAdvertisedOnly && metadata.brokers.size === 0)
+      await metadata.discoverBrokers(await this.#connectionToOneOf(bootstrap));
+    const known = rotate([...metadata.brokers.values()], this.#nextBootstrap);
+    if (!this.usesAdvertisedOnly || known.length === 0)
+      return await this.#connectionToOneOf([...known.map(({ id }) => id), ...bootstrap]);
+    const isAdvertised = (nodeId: number) =>
+      known.some((broker) => isSameAddress(broker, this.#addressOf(nodeId)));
+    // Java picks any broker. The bootstrap server is a predictable choice, also if it was called `localhost`.
+    const isOwn = ({ host, port }: SocketAddress) =>
+      host === this.ports.hostname && config.bootstrapServers.some((each) => each.port === port);
+    const ranked = known.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+    return await this.#connectionToOneOf([
+      ...bootstrap.filter(isAdvertised),
+      ...ranked.map(({ id }) => id),
+    ]);
+  }
+
+  /** Returns the least busy open connection to these nodes, or else tries them in order. */
+  async #connectionToOneOf(nodeIds: readonly number[]): Promise<BrokerConnection> {
     const open = [...this.#nodes].flatMap(([nodeId, { connection }]) =>
-      nodeId < coordinatorIdsFrom ? (connection ?? []) : [],
+      nodeIds.includes(nodeId) ? (connection ?? []) : [],
     );
     const idle = open.toSorted(
       (a, b) => Number(a.isHolding) - Number(b.isHolding) || a.inFlightCount - b.inFlightCount,
     )[0];
     if (idle !== undefined) return idle;
-    const known = [...this.metadata.brokers.keys()];
-    const bootstrap = this.config.bootstrapServers.map((_, i) => -1 - i);
+    this.#nextBootstrap++;
     let lastError: unknown;
-    for (const nodeId of [...rotate(known, this.#nextBootstrap++), ...bootstrap]) {
+    for (const nodeId of nodeIds) {
       try {
         return await this.connectionTo(nodeId);
       } catch (error) {
@@ -206,6 +232,15 @@ export class ClusterClient implements Disposable {
     if (error instanceof AuthenticationError) {
       this.loginFailure = error;
       this.log('ERROR', networkClient, `${subject} failed authentication due to: ${error.message}`);
+    } else if (error instanceof NetworkError && error.code === 'ENOTFOUND' && !isIpAddress(host)) {
+      const rack = this.metadata.brokers.get(nodeId)?.rack ?? null;
+      const node = `${host}:${port} (id: ${nodeId} rack: ${rack})`;
+      this.log(
+        'WARN',
+        networkClient,
+        `Error connecting to node ${node}`,
+        new UnknownHostError(host),
+      );
     } else if (error instanceof NetworkError) {
       this.#warn(`${subject} could not be established. Node may not be available.`);
     } else if (error instanceof DisconnectedError && (sasl ?? tls) !== undefined) {
@@ -255,8 +290,7 @@ export class ClusterClient implements Disposable {
     const address = this.#addressOf(nodeId);
     if (address === undefined || this.#isClosed) return undefined;
     const known = this.#nodes.get(nodeId);
-    const isSame = known?.address.host === address.host && known.address.port === address.port;
-    if (known !== undefined && isSame) return known;
+    if (known !== undefined && isSameAddress(address, known.address)) return known;
     known?.connection?.dispose();
     const state: NodeState = {
       address: { host: address.host, port: address.port },
@@ -281,15 +315,16 @@ export class ClusterClient implements Disposable {
   }
 }
 
-/** Broker ids are smaller than this. */
-const coordinatorIdsFrom = 0x4000_0000;
-
 /**
  * Returns the id for a second connection to a broker, counted down from the largest number as in Kafka's consumer. It
  * is needed because slow requests (JoinGroup) must not delay fetches. Also converts the id back.
  */
 export function coordinatorConnectionId(nodeId: number): number {
   return 0x7fff_ffff - nodeId;
+}
+
+function isSameAddress(a: SocketAddress, b: SocketAddress | undefined): boolean {
+  return a.host === b?.host && a.port === b.port;
 }
 
 function rotate<T>(items: readonly T[], by: number): readonly T[] {

@@ -20,6 +20,7 @@ export interface ToolRunOptions {
   readonly processes?: Partial<Processes>;
   /** The machine's name in the network. The default is `client`. */
   readonly host?: string;
+  readonly seed?: number;
 }
 
 /** Runs a tool on a virtual machine. With a cluster, uses the cluster's network and time. */
@@ -46,15 +47,16 @@ export class ToolMachine {
     options: ToolRunOptions = {},
   ): Promise<ToolResult> {
     const output = { stdout: '', stderr: '' };
-    const ctx = this.#context(args, output, options);
+    const ctx = this.context(args, options, output);
     const exitCode = await this.scheduler.runUntil(program.run(ctx), 600_000);
     return { ...output, exitCode };
   }
 
-  #context(
+  /** Returns the context of a program that the test runs itself, such as a server. */
+  context(
     args: readonly string[],
-    output: { stdout: string; stderr: string },
     options: ToolRunOptions,
+    output = { stdout: '', stderr: '' },
   ): ProgramContext {
     const sink = (name: 'stdout' | 'stderr') => ({
       isTerminal: false,
@@ -77,7 +79,7 @@ export class ToolMachine {
       network: this.network.host(options.host ?? 'client'),
       clock: this.clock,
       scheduler: this.scheduler,
-      random: new SeededRandom(11),
+      random: new SeededRandom(options.seed ?? 11),
       processes: {
         list: () => Promise.resolve([]),
         kill: () => Promise.resolve(),

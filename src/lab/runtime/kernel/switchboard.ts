@@ -1,4 +1,4 @@
-import { NetworkError, type SocketAddress } from '../../../base/network.ts';
+import { isIpAddress, NetworkError, type SocketAddress } from '../../../base/network.ts';
 import type { SocketInfo } from '../../shell/shell-host.ts';
 import { addressOf, firstHostNumber } from '../machine-address.ts';
 import {
@@ -95,7 +95,7 @@ export class Switchboard {
     this.#channels = new ConnectionChannels(openChannel, ringConnections);
   }
 
-  /** Throws NetworkError (EADDRINUSE, EADDRNOTAVAIL, EACCES). */
+  /** Throws NetworkError (EADDRINUSE, EADDRNOTAVAIL, EACCES, ENOTFOUND). */
   listen(endpoint: Endpoint, listener: number, address: SocketAddress): SocketAddress {
     const host = this.#localHost(endpoint.machine, address.host);
     if (0 < address.port && address.port <= lastPrivilegedPort) {
@@ -353,8 +353,9 @@ export class Switchboard {
   /** The address to listen on, in canonical form. */
   #localHost(machine: string, host: string): string {
     if (host === '' || host === anyHost || host === '::') return anyHost;
-    const address = this.resolve(machine, host);
-    if (address === loopback || this.#machines[indexOfAddress(address)] === machine) return address;
+    const isOwn = (address: string) => address === loopback || address === this.#addressOf(machine);
+    const address = isIpAddress(host) && host !== '::1' ? host : this.resolve(machine, host);
+    if (isOwn(address)) return address;
     throw new NetworkError('EADDRNOTAVAIL', `Cannot assign requested address: ${host}`);
   }
 

@@ -26,8 +26,8 @@ export class NetworkClient implements Network {
   #tap: ConnectionTaps | undefined;
   #lastNumber = 0;
   #isHeld = false;
-  /** Called when a connection or a listener fails because the lab does not know its host. */
-  onUnknownHost: ((host: string) => void) | undefined;
+  /** Called when a connection, a listener or the lookup of a name fails. */
+  onFailure: ((address: SocketAddress, error: NetworkError) => void) | undefined;
 
   constructor(kernel: RpcClient<SystemCalls, KernelEvent>, process: ConnectionProcess) {
     this.#kernel = kernel;
@@ -52,7 +52,7 @@ export class NetworkClient implements Network {
         },
       };
     } catch (error) {
-      this.#reportUnknown(address, error);
+      this.#report(address, error);
       this.#listeners.delete(listener);
       throw error;
     }
@@ -79,7 +79,7 @@ export class NetworkClient implements Network {
       }
       return connection;
     } catch (error) {
-      this.#reportUnknown(address, error);
+      this.#report(address, error);
       throw isTimedOut ? timedOut(address, error) : error;
     } finally {
       timer.dispose();
@@ -87,8 +87,17 @@ export class NetworkClient implements Network {
     }
   }
 
-  #reportUnknown({ host }: SocketAddress, error: unknown): void {
-    if (error instanceof NetworkError && error.code === 'ENOTFOUND') this.onUnknownHost?.(host);
+  async lookUp(host: string): Promise<string> {
+    try {
+      return await this.#kernel.call('resolveHost', { host });
+    } catch (error) {
+      this.#report({ host, port: 0 }, error);
+      throw error;
+    }
+  }
+
+  #report(address: SocketAddress, error: unknown): void {
+    if (error instanceof NetworkError) this.onFailure?.(address, error);
   }
 
   /** Returns true when the event was about the network. */

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../base/clock.ts';
 import type { HostCompression } from '../../../base/compression.ts';
 import { type Disposable, toDisposable } from '../../../base/disposable.ts';
+import type { NetworkError, SocketAddress } from '../../../base/network.ts';
 import type {
   DetachedCommand,
   Processes,
@@ -12,11 +13,11 @@ import type {
 import type { Random } from '../../../base/random.ts';
 import type { Scheduler } from '../../../base/scheduler.ts';
 import type { Telemetry } from '../../../base/telemetry.ts';
-import { unknownHostHint } from '../../../base/unknown-host.ts';
 import { wrapPort } from '../port.ts';
 import type { TerminalSize } from '../provider.ts';
 import { RpcClient } from '../rpc.ts';
 import type { KernelEvent, ProcessStart, SystemCalls } from '../system-calls.ts';
+import { addressHint } from './address-hint.ts';
 import { BusyTime } from './busy-time.ts';
 import { FileClient } from './file-client.ts';
 import { NetworkClient } from './network-client.ts';
@@ -104,7 +105,8 @@ export class ProcessContext implements ProgramContext {
     this.outbox = outbox;
     this.network = new NetworkClient(this.kernel, { scheduler: host.scheduler, outbox });
     // The shell's commands have their own standard error, and give the hint themselves.
-    if (!/^(ba)?sh$/.test(start.program)) this.network.onUnknownHost = (host) => this.#hintAt(host);
+    if (!/^(ba)?sh$/.test(start.program))
+      this.network.onFailure = (address, error) => this.#hintAt(address, error);
     this.backlog = new WriteBacklog(start.disk, (isWaiting) => {
       this.network.setHeld(isWaiting);
       // A call to the kernel first sends the pending writes, and one of them may be under way.
@@ -119,11 +121,17 @@ export class ProcessContext implements ProgramContext {
     this.telemetry = telemetryOf(this.kernel, host.scheduler);
   }
 
-  /** Gives the hint once. A server's log gets none for the hosts of its configuration. */
-  #hintAt(host: string): void {
-    if (!this.stderr.isTerminal && !this.args.some((arg) => arg.includes(host))) return;
-    this.network.onUnknownHost = undefined;
-    this.stderr.write(unknownHostHint(host, this.env)).catch(() => undefined);
+  /** A process gives at most one hint. */
+  #hintAt(address: SocketAddress, { code }: NetworkError): void {
+    const { args, env, start, stderr } = this;
+    const hint = addressHint(
+      { program: start.program, args, env, isTerminal: stderr.isTerminal },
+      address,
+      code,
+    );
+    if (hint === '') return;
+    this.network.onFailure = undefined;
+    stderr.write(hint).catch(() => undefined);
   }
 
   #makeTerminal(): ProgramTerminal {

@@ -33,6 +33,8 @@ export function toNetworkError(error: Error): NetworkError {
     const message = `the server requires a client certificate that it trusts (${tlsReasonOf(error)})`;
     return new NetworkError('HANDSHAKE', message, { cause: error });
   }
+  // A machine without a name server gets this code for every unknown name.
+  if (code === 'EAI_AGAIN') return new NetworkError('ENOTFOUND', error.message, { cause: error });
   const known = isNetworkCode(code) ? code : 'UNKNOWN';
   return new NetworkError(known, error.message, { cause: error });
 }

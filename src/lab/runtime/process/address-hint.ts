@@ -1,0 +1,51 @@
+import type { NetworkErrorCode, SocketAddress } from '../../../base/network.ts';
+import { unknownHostHint } from '../../../base/unknown-host.ts';
+
+export interface HintedProcess {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** Whether standard error is a terminal. */
+  readonly isTerminal: boolean;
+}
+
+const english = {
+  foreign: (host: string) =>
+    `${host} is not an address of this machine (see hostname -i), so nothing can listen on it. In Kafka's listeners, leave the host empty. A public address belongs in advertised.listeners.`,
+  closed: (address: string) =>
+    `Nothing listens on ${address}. On that machine, jps shows whether the broker is running, and ss -ltn shows its ports.`,
+  advertised: (address: string) =>
+    `The cluster sent this client to ${address}, which it cannot reach. That broker is down, or its advertised.listeners is wrong.`,
+};
+
+const chinese: typeof english = {
+  foreign: (host) =>
+    `${host} 不是本机的地址（见 hostname -i），无法在上面监听。Kafka 的 listeners 可以不写主机名，公网地址应写在 advertised.listeners 里。`,
+  closed: (address) =>
+    `${address} 上没有程序在监听。在那台机器上，用 jps 查看 broker 是否在运行，用 ss -ltn 查看它的端口。`,
+  advertised: (address) =>
+    `集群让客户端去连 ${address}，但连不上。可能是那个 broker 已停止，或者它的 advertised.listeners 有误。`,
+};
+
+/**
+ * Returns a line that names the cause of a network error, or ''. A log file gets none for the hosts of its server's
+ * configuration.
+ */
+export function addressHint(
+  { program, args, env, isTerminal }: HintedProcess,
+  { host, port }: SocketAddress,
+  code: NetworkErrorCode,
+): string {
+  const words = env['LANGUAGE']?.startsWith('zh') ? chinese : english;
+  const isTyped = (text: string) => args.some((arg) => arg.includes(text));
+  if (!isTerminal && !isTyped(host)) return '';
+  if (code === 'EADDRNOTAVAIL') return `${words.foreign(host)}\n`;
+  const address = `${host}:${port}`;
+  const isClient = isTerminal && /(^|\/)kafka-(?!server-start)[^/]*$/.test(program);
+  const isBootstrapTyped = args.some((arg) => /^--(bootstrap-|broker-list)|^bootstrap\./.test(arg));
+  const isAdvertised = isClient && isBootstrapTyped && port !== 0 && !isTyped(address);
+  if (isAdvertised && (code === 'ENOTFOUND' || code === 'ECONNREFUSED'))
+    return `${words.advertised(address)}\n`;
+  if (code === 'ENOTFOUND') return unknownHostHint(host, env);
+  return isClient && code === 'ECONNREFUSED' ? `${words.closed(address)}\n` : '';
+}
