@@ -28,7 +28,7 @@ const zones = {
     ['broker', 'registry'],
     ['zookeeper'],
     ['client', 'storage', 'coordinator', 'controller', 'raft'],
-    ['protocol'],
+    ['protocol', 'avro'],
   ],
   base: [['host/virtual', 'host/nodejs', 'host/browser', 'http', 'terminal'], [rest]],
 };

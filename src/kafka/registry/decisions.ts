@@ -1,13 +1,8 @@
-// Each function turns a request into the records that carry it out, or throws RegistryError.
+// Each function turns a request into the records that carry it out, or throws RegistryError or AvroError.
 import { objections } from './compatibility.ts';
 import { RegistryError } from './registry-error.ts';
-import {
-  type Change,
-  findSame,
-  type RegistryState,
-  type Schema,
-  type SchemaVersion,
-} from './registry-state.ts';
+import type { Change, RegistryState, Schema, SchemaVersion } from './registry-state.ts';
+import { findSame } from './schema-identity.ts';
 
 export interface Decision {
   readonly changes: readonly Change[];
@@ -18,9 +13,24 @@ export interface Decision {
 const versionsMax = 20_000;
 const charactersMax = 64 * 2 ** 20;
 
-export function register(state: RegistryState, subject: string, schema: Schema): Decision {
-  const known = findSame(state.versionsOf(subject), schema);
-  if (known !== undefined) return { changes: [], response: { id: known.id } };
+/** The id and the version that a registration asks for. 0 and -1 leave the choice to the registry. */
+export interface Wanted {
+  readonly id?: unknown;
+  readonly version?: unknown;
+}
+
+export function register(
+  state: RegistryState,
+  subject: string,
+  schema: Schema,
+  wanted: Wanted,
+): Decision {
+  const known = findSame(state, state.versionsOf(subject), schema);
+  if (known !== undefined) {
+    requireWanted({ id: wanted.id }, known);
+    return { changes: [], response: { id: known.id } };
+  }
+  requireWritable(state, subject);
   const reasons = objections(state, subject, schema);
   if (0 < reasons.length) {
     throw new RegistryError(
@@ -32,9 +42,10 @@ export function register(state: RegistryState, subject: string, schema: Schema):
   const characters = all.reduce((sum, each) => sum + each.schema.length, 0);
   if (versionsMax <= all.length || charactersMax <= characters)
     throw new RegistryError('notPermitted', 'The registry is full. Delete versions permanently.');
-  const id = findSame(all, schema)?.id ?? state.lastId + 1;
+  const id = findSame(state, all, schema)?.id ?? state.lastId + 1;
   const version = (state.versionsOf(subject, true).at(-1)?.version ?? 0) + 1;
   const value = { subject, version, id, ...schema, deleted: false };
+  requireWanted(wanted, value);
   const changes: Change[] = [
     { keytype: 'LAST_ID', value: Math.max(id, state.lastId) },
     { keytype: 'SCHEMA', subject, version, value },
@@ -47,6 +58,7 @@ export function deleteSubject(
   subject: string,
   isPermanent: boolean,
 ): Decision {
+  requireWritable(state, subject);
   const [all, live] = [state.requireSubject(subject, true), state.versionsOf(subject)];
   checkOrder('subject', `Subject '${subject}'`, live.length === 0, isPermanent);
   const versions = isPermanent ? all : live;
@@ -62,6 +74,7 @@ export function deleteVersion(
   wanted: number | 'latest',
   isPermanent: boolean,
 ): Decision {
+  requireWritable(state, subject);
   const found = state.requireVersion(subject, wanted, wanted !== 'latest');
   checkOrder('version', `Version ${found.version} of '${subject}'`, found.deleted, isPermanent);
   return { changes: deletions(state, [found], isPermanent), response: found.version };
@@ -72,6 +85,32 @@ export function setLevel(subject: string | null, level: string | null): Decision
     changes: [{ keytype: 'CONFIG', subject, value: level }],
     response: { compatibility: level },
   };
+}
+
+export function setMode(subject: string | null, mode: string | null): Decision {
+  return { changes: [{ keytype: 'MODE', subject, value: mode }], response: { mode } };
+}
+
+export function requireWritable(state: RegistryState, subject: string | null): void {
+  if (state.modeOf(subject) !== 'READONLY') return;
+  throw new RegistryError(
+    'notPermitted',
+    `${subject === null ? 'The registry' : `Subject ${subject}`} is in read-only mode`,
+  );
+}
+
+function requireWanted(wanted: Wanted, { id, version }: SchemaVersion): void {
+  const differs = (asked: unknown, own: number) => 0 < Number(asked) && Number(asked) !== own;
+  if (differs(wanted.id, id))
+    throw new RegistryError(
+      'notPermitted',
+      `The schema gets the id ${id}. Choosing an id needs the mode IMPORT, which is not supported.`,
+    );
+  if (differs(wanted.version, version))
+    throw new RegistryError(
+      'invalidSchema',
+      `The next version is ${version}, not ${wanted.version}.`,
+    );
 }
 
 /** A soft deletion comes first, and only once. */

@@ -30,11 +30,16 @@ export class KafkaStore {
   readonly #consumer: Consumer;
   readonly #partition: { readonly topic: string; readonly partition: number };
   readonly #writes = new TaskQueue();
+  readonly #warn: (message: string) => void;
+  #topicId: string | undefined;
+  /** Whether the topic has been deleted since the last change, so that only `state` has the schemas. */
+  #isTopicNew = false;
   /** Why the topic is no longer read. */
   #failure: unknown;
 
   /** Throws ConfigError. */
-  constructor(ports: ClientPorts, config: RegistryConfig) {
+  constructor(ports: ClientPorts, config: RegistryConfig, warn: (message: string) => void) {
+    this.#warn = warn;
     this.state = new RegistryState(config.level);
     this.#ports = ports;
     this.#config = config;
@@ -44,17 +49,34 @@ export class KafkaStore {
       ...config.client,
       'isolation.level': 'read_committed',
       'auto.offset.reset': 'earliest',
+      'allow.auto.create.topics': 'false',
     });
   }
 
   /** Creates the topic if needed, and reads it. Rejects with ClientError or RegistryError. */
   async open(): Promise<void> {
-    await this.#prepareTopic();
+    this.#topicId = await this.#findTopic();
     this.#consumer.assign([this.#partition]);
     this.#follow().catch((error: unknown) => {
       this.#failure = error;
     });
-    await this.catchUp();
+    await this.#catchUp();
+    // Only now is it certain that the topic is not another program's.
+    await this.#requireCompaction();
+  }
+
+  /** Reads the topic to its end. Creates it again if it has been deleted. */
+  async refresh(): Promise<void> {
+    const topicId = await this.#findTopic();
+    if (topicId !== this.#topicId) {
+      this.#topicId = topicId;
+      this.#isTopicNew = true;
+      this.#consumer.seek(this.#partition, 0);
+      this.#warn(
+        `The topic ${this.#config.topic} was deleted. The next change stores all schemas in it again.`,
+      );
+    }
+    await this.#catchUp();
   }
 
   /** Resolves with the decision's response once its changes are committed and visible in `state`. */
@@ -66,7 +88,7 @@ export class KafkaStore {
   }
 
   /** Waits until `state` has everything that is committed, and at least the records before `offsetMin`. */
-  async catchUp(offsetMin = 0): Promise<void> {
+  async #catchUp(offsetMin = 0): Promise<void> {
     const { clock, scheduler } = this.#ports;
     const latest = { ...this.#partition, timestamp: specialTimestamps.latest };
     const [end] = await this.#admin.listOffsets([latest], 'read_committed');
@@ -86,27 +108,38 @@ export class KafkaStore {
     await this.#consumer.close();
   }
 
-  async #prepareTopic(): Promise<void> {
+  /** Creates the topic if it is missing. Returns its id. */
+  async #findTopic(): Promise<string> {
     const { topic: name, replicationFactor: wanted } = this.#config;
-    if ((await this.#admin.describeTopics([name])).length === 0) {
+    return await this.#admin.retry('describeTopics', async () => {
+      const [found] = await this.#admin.describeTopics([name]);
+      if (found !== undefined) return found.topicId;
       const replicationFactor = Math.min(wanted, (await this.#admin.brokers()).length);
       const configs = { 'cleanup.policy': 'compact' };
-      try {
-        return await this.#admin.createTopic({
-          name,
-          partitionCount: 1,
-          replicationFactor,
-          configs,
+      await this.#admin
+        .createTopic({ name, partitionCount: 1, replicationFactor, configs })
+        .catch((error: unknown) => {
+          // Another registry may have started at the same time.
+          if (!(error instanceof BrokerError && error.code === 'TOPIC_ALREADY_EXISTS')) throw error;
         });
-      } catch (error) {
-        // Another registry may have started at the same time.
-        if (!(error instanceof BrokerError && error.code === 'TOPIC_ALREADY_EXISTS')) throw error;
-      }
+      // The next attempt finds it.
+      throw new BrokerError('UNKNOWN_TOPIC_OR_PARTITION');
+    });
+  }
+
+  /** A topic without a policy of its own was created by a client's request, after it had been deleted. */
+  async #requireCompaction(): Promise<void> {
+    const topic = { type: 'topic', name: this.#config.topic } as const;
+    const configs = new ConfigAdmin(this.#admin);
+    const [entries] = await configs.describe([topic]);
+    const policy = entries?.find(({ name }) => name === 'cleanup.policy');
+    if (policy?.value === 'compact') return;
+    if (policy?.source === 'DYNAMIC_TOPIC_CONFIG') {
+      const message = `The topic ${topic.name} needs cleanup.policy=compact, or retention deletes schemas.`;
+      throw new RegistryError('store', message);
     }
-    const [entries] = await new ConfigAdmin(this.#admin).describe([{ type: 'topic', name }]);
-    if (entries?.some((each) => each.name === 'cleanup.policy' && each.value === 'compact')) return;
-    const message = `The topic ${name} needs cleanup.policy=compact, or retention deletes schemas.`;
-    throw new RegistryError('store', message);
+    await configs.alter(topic, [{ name: 'cleanup.policy', value: 'compact' }]);
+    this.#warn(`The topic ${topic.name} was not compacted. It now has cleanup.policy=compact.`);
   }
 
   async #follow(): Promise<never> {
@@ -134,11 +167,13 @@ export class KafkaStore {
       });
       try {
         await producer.initTransactions();
-        await this.catchUp();
+        await this.refresh();
         const { changes, response } = decide(this.state);
+        const lost = this.#isTopicNew ? this.state.snapshot() : [];
+        if (this.#isTopicNew) await this.#requireCompaction();
         producer.beginTransaction();
         const written = await Promise.all(
-          changes.map(({ value, ...key }) =>
+          [...lost, ...changes].map(({ value, ...key }) =>
             producer.sendAndWait({
               ...this.#partition,
               key: encode({ ...key, format }),
@@ -147,7 +182,8 @@ export class KafkaStore {
           ),
         );
         await producer.commitTransaction();
-        await this.catchUp((written.at(-1)?.offset ?? -1) + 1);
+        if (0 < lost.length) this.#isTopicNew = false;
+        await this.#catchUp((written.at(-1)?.offset ?? -1) + 1);
         return response;
       } catch (error) {
         if (attempt === attemptsMax || !isFenced(error)) throw error;

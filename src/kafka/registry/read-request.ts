@@ -1,8 +1,9 @@
 // Each function throws RegistryError.
 import { parseJson } from '../../base/parse-json.ts';
-import { compactSchema, invalidSchema } from './avro/schema-text.ts';
+import type { Wanted } from './decisions.ts';
 import { RegistryError } from './registry-error.ts';
-import type { Reference, Schema } from './registry-state.ts';
+import type { Reference, RegistryState, Schema } from './registry-state.ts';
+import { compactSchema, invalidSchema } from './schema-text.ts';
 
 export const mediaType = 'application/vnd.schemaregistry.v1+json';
 
@@ -14,7 +15,10 @@ async function readBody(request: Request): Promise<Readonly<Record<string, unkno
   throw new RegistryError('badRequest', 'The body must be a JSON object.');
 }
 
-export async function readSchema(request: Request): Promise<Schema> {
+export async function readSchema(
+  request: Request,
+  state: RegistryState,
+): Promise<{ readonly schema: Schema; readonly wanted: Wanted }> {
   const body = await readBody(request);
   const [type, references] = [body['schemaType'] ?? 'AVRO', body['references'] ?? []];
   if (type !== 'AVRO') {
@@ -24,8 +28,12 @@ export async function readSchema(request: Request): Promise<Schema> {
   if (typeof body['schema'] !== 'string')
     throw invalidSchema('the body needs a key "schema" with the schema as a string');
   if (!Array.isArray(references)) throw invalidSchema('"references" must be an array');
-  refuseKeys(body, ['metadata', 'ruleSet']);
-  return { schema: compactSchema(body['schema']), references: references.map(readReference) };
+  refuseKeys(body, ['metadata', 'ruleSet', 'schemaTagsToAdd', 'schemaTagsToRemove']);
+  const schema = compactSchema(body['schema']);
+  return {
+    schema: { schema, references: references.map((each) => readReference(each, state)) },
+    wanted: body,
+  };
 }
 
 /** Returns the body of `PUT /config`. */
@@ -41,15 +49,27 @@ export async function readConfig(request: Request): Promise<Readonly<Record<stri
   return body;
 }
 
+/** Returns the mode in the body of `PUT /mode`. */
+export async function readMode(request: Request): Promise<string> {
+  const mode = String((await readBody(request))['mode']).toUpperCase();
+  if (mode === 'READWRITE' || mode === 'READONLY') return mode;
+  if (mode === 'IMPORT' || mode === 'READONLY_OVERRIDE')
+    throw new RegistryError('notPermitted', `The mode ${mode} is not supported.`);
+  throw new RegistryError('invalidMode', 'Invalid mode. Valid values are READWRITE and READONLY.');
+}
+
 function refuseKeys(body: Readonly<Record<string, unknown>>, keys: readonly string[]): void {
-  const unsupported = keys.find((key) => body[key]);
+  const unsupported = keys.find((key) => body[key] && JSON.stringify(body[key]) !== '[]');
   if (unsupported) throw new RegistryError('notPermitted', `"${unsupported}" is not supported.`);
 }
 
-function readReference(given: unknown): Reference {
+/** Version -1 means the one that is the latest now. */
+function readReference(given: unknown, state: RegistryState): Reference {
   const { name, subject, version } = Object(given);
-  if (typeof name === 'string' && typeof subject === 'string' && Number.isInteger(version))
-    return { name, subject, version };
+  if (typeof name === 'string' && typeof subject === 'string' && Number.isInteger(version)) {
+    const latest = version === -1 ? state.versionsOf(subject).at(-1)?.version : undefined;
+    return { name, subject, version: latest ?? version };
+  }
   throw invalidSchema('a reference needs a name, a subject and a version');
 }
 

@@ -11,16 +11,19 @@ const errorCodes = {
   versionSoftDeleted: 40406,
   versionNotSoftDeleted: 40407,
   compatibilityNotConfigured: 40408,
+  modeNotConfigured: 40409,
   incompatibleSchema: 409,
   unsupportedMediaType: 415,
   invalidSchema: 42201,
   invalidVersion: 42202,
   invalidCompatibility: 42203,
+  invalidMode: 42204,
   notPermitted: 42205,
   referenceExists: 42206,
   invalidSubject: 42208,
   schemaTooLarge: 42209,
   store: 50001,
+  timeout: 50002,
 } as const;
 
 export class RegistryError extends Error {

@@ -1,4 +1,3 @@
-import { normalForm } from './avro/schema-text.ts';
 import { RegistryError } from './registry-error.ts';
 
 export interface Reference {
@@ -23,10 +22,8 @@ export interface SchemaVersion extends Schema {
 /** A record of the registry's topic. Everything but `value` is its key, and a null value is a tombstone. */
 export type Change =
   | { keytype: 'SCHEMA'; subject: string; version: number; value: SchemaVersion | null }
-  | { keytype: 'CONFIG'; subject: string | null; value: string | null }
+  | { keytype: 'CONFIG' | 'MODE'; subject: string | null; value: string | null }
   | { keytype: 'LAST_ID'; value: number };
-
-const identities = new WeakMap<Schema, string>();
 
 /** The content of the registry's topic. Lookups throw RegistryError. */
 export class RegistryState {
@@ -34,6 +31,8 @@ export class RegistryState {
   lastId = 0;
   /** Compatibility levels by subject. The global one has the key null. */
   readonly levels = new Map<string | null, string>();
+  /** READONLY or READWRITE, with the same keys. */
+  readonly modes = new Map<string | null, string>();
   readonly #defaultLevel: string;
   /** Oldest version first. */
   readonly #subjects = new Map<string, readonly SchemaVersion[]>();
@@ -51,8 +50,36 @@ export class RegistryState {
         .sort((a, b) => a.version - b.version);
       if (versions.length === 0) this.#subjects.delete(change.subject);
       else this.#subjects.set(change.subject, versions);
-    } else if (change.value === null) this.levels.delete(change.subject);
-    else this.levels.set(change.subject, change.value);
+    } else {
+      const settings = change.keytype === 'MODE' ? this.modes : this.levels;
+      if (change.value === null) settings.delete(change.subject);
+      else settings.set(change.subject, change.value);
+    }
+  }
+
+  /** Returns records that add up to this state. */
+  snapshot(): readonly Change[] {
+    const settings = (keytype: 'CONFIG' | 'MODE', all: ReadonlyMap<string | null, string>) =>
+      Array.from(all, ([subject, value]): Change => ({ keytype, subject, value }));
+    const schemas = this.all(true).map(
+      (value): Change => ({
+        keytype: 'SCHEMA',
+        subject: value.subject,
+        version: value.version,
+        value,
+      }),
+    );
+    const lastId: Change = { keytype: 'LAST_ID', value: this.lastId };
+    return [
+      lastId,
+      ...schemas,
+      ...settings('CONFIG', this.levels),
+      ...settings('MODE', this.modes),
+    ];
+  }
+
+  modeOf(subject: string | null): string {
+    return this.modes.get(subject) ?? this.modes.get(null) ?? 'READWRITE';
   }
 
   levelOf(subject: string | null): string {
@@ -91,18 +118,4 @@ export class RegistryState {
       references.some((each) => each.subject === subject && each.version === version),
     );
   }
-}
-
-export function findSame(
-  versions: readonly SchemaVersion[],
-  schema: Schema,
-): SchemaVersion | undefined {
-  return versions.findLast((each) => identityOf(each) === identityOf(schema));
-}
-
-function identityOf(schema: Schema): string {
-  const identity =
-    identities.get(schema) ?? normalForm(schema.schema) + JSON.stringify(schema.references);
-  identities.set(schema, identity);
-  return identity;
 }

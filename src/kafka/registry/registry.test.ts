@@ -3,15 +3,23 @@ import { get } from 'node:http';
 import { SchemaRegistry } from '@kafkajs/confluent-schema-registry';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { localClientPorts } from '../../testing/local-node.ts';
+import { Admin } from '../client/admin/admin.ts';
+import { ConfigAdmin } from '../client/admin/config-admin.ts';
 import { Producer } from '../client/producer/producer.ts';
 import { startKafka } from '../embedded/start-kafka.ts';
+import { register } from './decisions.ts';
 import { readRegistryConfig } from './registry-config.ts';
 import { registryHandler } from './registry-handler.ts';
+import { RegistryState } from './registry-state.ts';
 import { startRegistry } from './start-registry.ts';
 
 const kafka = await startKafka({
   schemaRegistry: true,
-  topics: ['expiring', { name: 'foreign', configs: { 'cleanup.policy': 'compact' } }],
+  topics: [
+    { name: 'expiring', configs: { 'cleanup.policy': 'delete' } },
+    'plain',
+    { name: 'foreign', configs: { 'cleanup.policy': 'compact' } },
+  ],
 });
 afterAll(kafka.stop);
 const host = kafka.schemaRegistryUrl;
@@ -148,6 +156,99 @@ test('defaults that double at each level are not expanded', async () => {
     n === 0 ? record('R0') : record(`R${n}`, half('a', n), half('b', n)),
   );
   expect(await call('POST /subjects/chain/versions', avro(chain))).toHaveProperty('id');
+});
+
+test('a schema in another spelling has the same id, and Java’s names are accepted', async () => {
+  const line = (more) => ({ ...record('Line', { name: '名字', type: 'string' }), ...more });
+  const written = record(
+    'shop.Order',
+    { name: 'a', type: 'shop.Line' },
+    { name: 'b', type: line({ namespace: 'shop' }) },
+  );
+  const printed = {
+    ...record('Order', { name: 'a', type: line() }, { name: 'b', type: 'Line' }),
+    namespace: 'shop',
+  };
+  const { id } = await call('POST /subjects/spelling/versions', avro(written));
+  expect(await call('POST /subjects/spelling', avro(printed))).toMatchObject({ id, version: 1 });
+  expect(await call('POST /subjects/spelling/versions', avro(printed))).toEqual({ id });
+  expect(await call('POST /subjects/spelling', avro({ ...printed, doc: 'new' }))).toMatch('40403');
+});
+
+test('two spellings that a release stored keep both ids', () => {
+  const state = new RegistryState('NONE');
+  const spellings = [
+    record('a.R'),
+    { ...record('R'), namespace: 'a' },
+    { ...record('a.R'), aliases: [] },
+  ];
+  const schemas = spellings.map((each) => ({ ...avro(each), references: [] }));
+  for (const id of [1, 2]) {
+    const value = { ...schemas[id - 1], subject: 's', version: id, id, deleted: false };
+    state.apply({ keytype: 'SCHEMA', subject: 's', version: id, value });
+  }
+  expect(schemas.map((each) => register(state, 's', each, {}))).toEqual(
+    [1, 2, 2].map((id) => ({ changes: [], response: { id } })),
+  );
+});
+
+test('parameters are applied, reported or refused', async () => {
+  const own = await registryOn('parameters');
+  const part =
+    '{"type":"record","name":"a.Part","fields":[{"name":"n","type":"long","default":9223372036854775807}]}';
+  for (const schema of [avro(record('a.Part')), { schema: part }])
+    await own('POST /subjects/part/versions', schema);
+  const whole = {
+    ...avro(record('Whole', { name: 'part', type: 'a.Part' })),
+    references: [{ name: 'a.Part', subject: 'part', version: -1 }],
+  };
+  expect(await own('POST /subjects/whole/versions', { ...whole, id: 500 })).toMatch('422 42205');
+  expect(await own('POST /subjects/whole/versions', { ...whole, version: 7 })).toMatch('422 42201');
+  expect(await own('POST /subjects/whole/versions', { ...whole, id: -1, version: 1 })).toEqual({
+    id: 3,
+  });
+  expect(await own('GET /schemas/ids/3?format=resolved&fetchMaxId=true')).toEqual({
+    maxId: 3,
+    references: [{ name: 'a.Part', subject: 'part', version: 2 }],
+    schema: expect.stringMatching(/"name":"Part","namespace":"a".*9223372036854775807/),
+  });
+  expect(await own('GET /subjects?offset=1&limit=1&subjectPrefix=:*:')).toEqual(['whole']);
+  await own('DELETE /subjects/part/versions/1');
+  expect(await own('GET /subjects/part/versions?deletedOnly=true')).toEqual([1]);
+  expect(await own('GET /subjects/part/versions?deleted=true&deletedAsNegative=true')).toEqual([
+    -1, 2,
+  ]);
+  expect(await own('PUT /config', { normalize: true })).toEqual({ normalize: true });
+  expect(await own('GET /schemas?ruleType=CEL')).toMatch('422 42205');
+  const { headers } = await fetch(`${host}/schemas?findTags=PII&aliases=false`);
+  expect(headers.get('warning')).toBe('299 - "findTags is not supported, and has no effect."');
+});
+
+test('a read-only subject refuses changes, but not a known schema', async () => {
+  const { id } = await call('POST /subjects/frozen/versions', avro('int'));
+  expect(await call('GET /mode/frozen')).toMatch('404 40409');
+  expect(await call('PUT /mode/frozen', { mode: 'IMPORT' })).toMatch('422 42205');
+  expect(await call('PUT /mode/frozen', { mode: 'READONLY' })).toEqual({ mode: 'READONLY' });
+  expect(await call('POST /subjects/frozen/versions', avro('int'))).toEqual({ id });
+  expect(await call('POST /subjects/frozen/versions', avro('long'))).toMatch('422 42205');
+  expect(await call('DELETE /subjects/frozen')).toMatch('422 42205');
+  expect(await call('DELETE /mode/frozen')).toEqual({ mode: 'READONLY' });
+  expect(await call('DELETE /subjects/frozen')).toEqual([1]);
+});
+
+test('a deleted topic comes back compacted and whole, and one that a client created is repaired', async () => {
+  const admin = Admin.create(localClientPorts(), { 'bootstrap.servers': kafka.bootstrapServers });
+  onTestFinished(() => admin.close());
+  const own = await registryOn('cleaned');
+  await own('POST /subjects/before/versions', avro('int'));
+  await admin.deleteTopics(['cleaned']);
+  expect(await own('POST /subjects/after/versions', avro('long'))).toEqual({ id: 2 });
+  expect(await (await registryOn('cleaned'))('GET /subjects')).toEqual(['after', 'before']);
+  await registryOn('plain');
+  for (const name of ['cleaned', 'plain']) {
+    const [entries] = await new ConfigAdmin(admin).describe([{ type: 'topic', name }]);
+    expect(entries.find((each) => each.name === 'cleanup.policy').value).toBe('compact');
+  }
 });
 
 test('web pages are refused', async () => {

@@ -18,14 +18,15 @@ export async function startRegistry(
   ports: ClientPorts,
   config: RegistryConfig,
 ): Promise<RunningRegistry> {
-  const store = new KafkaStore(ports, config);
+  const warn = (message: string) => ports.logger?.log('WARN', logSource, message);
+  const store = new KafkaStore(ports, config, warn);
   try {
     await store.open();
     const server = await serveHttp({
       ...ports,
       address: config.address,
       limits: { bodyBytesMax },
-      handler: registryHandler(store, config.address.host),
+      handler: registryHandler(store, config.address.host, warn),
       onError: (error) => ports.logger?.log('ERROR', logSource, 'Request failed', error),
     });
     return { port: server.address.port, stop: () => server.close().then(() => store.close()) };

@@ -5,14 +5,20 @@ import { promisify } from 'node:util';
 import { SchemaRegistry } from '@kafkajs/confluent-schema-registry';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
+import { SeededRandom } from '../../../base/host/virtual/seeded-random.ts';
 import { EfakProcess } from '../../../efak/testing/efak-process.ts';
 import { localClientPorts } from '../../../testing/local-node.ts';
 import { fetchMavenJars } from '../../../testing/processes/apache-kafka.ts';
 import { projectRoot } from '../../../testing/project-root.ts';
+import { AvroError } from '../../avro/avro-error.ts';
+import { parseAvro } from '../../avro/parse-avro.ts';
+import { incompatibility } from '../../avro/resolution.ts';
 import { Producer } from '../../client/producer/producer.ts';
 import { startKafka } from '../../embedded/start-kafka.ts';
-import { parseAvro } from '../avro/parse-avro.ts';
-import { incompatibility } from '../avro/resolution.ts';
+import { register } from '../decisions.ts';
+import { RegistryState } from '../registry-state.ts';
+import { findSame } from '../schema-identity.ts';
+import { respell, unusualSchemas } from './spellings.ts';
 
 const defaults = { null: null, int: 1, long: 1, float: 1.5, double: 1.5, string: '', bytes: '' };
 
@@ -61,11 +67,69 @@ function schemaOf(choices, place = 'T', isBranch = false) {
   return place.length < 5 ? choose('kind', kinds)() : primitive();
 }
 
-test('verdicts on 6,000 generated pairs equal those of Apache Avro', ({ skip }) => {
+const numbers = fc.array(fc.nat(10_000), { minLength: 101, maxLength: 101 });
+
+/** Returns the lines that a program prints with Avro's Java library. */
+function askAvro(program, lines, skip) {
   const jars = join(projectRoot, '.cache', 'avro-1.12.0');
   const reason = existsSync(jars) ? undefined : fetchMavenJars('avro/pom.xml', jars);
   skip(reason !== undefined, reason);
-  const numbers = fc.array(fc.nat(10_000), { minLength: 101, maxLength: 101 });
+  const java = ['-cp', join(jars, '*'), join(import.meta.dirname, program)];
+  const options = { input: lines.join('\n'), encoding: 'utf8', maxBuffer: 2 ** 28 };
+  return execFileSync('java', java, options).trim().split('\n');
+}
+
+/** Registers a schema in an empty registry. Returns whether a lookup of `other` finds it, or 'refused'. */
+function isFound(schema, other) {
+  const state = new RegistryState('NONE');
+  try {
+    for (const change of register(state, 's', { schema, references: [] }, {}).changes)
+      state.apply(change);
+  } catch (error) {
+    if (error instanceof AvroError) return 'refused';
+    throw error;
+  }
+  return (
+    other !== 'refused' &&
+    findSame(state, state.all(), { schema: other, references: [] }) !== undefined
+  );
+}
+
+test('the registry accepts the unusual schemas that Apache Avro accepts, and finds what it prints', ({
+  skip,
+}) => {
+  const schemas = unusualSchemas.map((each) => JSON.stringify(each));
+  const printed = askAvro('Prints.java', schemas, skip);
+  const disputed = schemas.flatMap((schema, at) => {
+    const ours = isFound(schema, printed[at]);
+    return ours === (printed[at] === 'refused' ? 'refused' : true)
+      ? []
+      : `${schema}: ${ours}, ${printed[at]}`;
+  });
+  expect(disputed).toEqual([]);
+  expect(printed.filter((each) => each !== 'refused').length).toBeGreaterThan(100);
+});
+
+test('1,000 generated schemas in three spellings are the same exactly if Apache Avro prints them alike', ({
+  skip,
+}) => {
+  const random = new SeededRandom(1);
+  const schemas = fc
+    .sample(numbers, { seed: 1, numRuns: 1_000, unbiased: true })
+    .flatMap((choices) =>
+      [1, 2, 3].map(() => respell(schemaOf(choices), (n) => random.uint32() % n)),
+    )
+    .map((each) => JSON.stringify(each));
+  const printed = askAvro('Prints.java', schemas, skip);
+  expect(printed).not.toContain('refused');
+  expect(schemas.find((schema, at) => isFound(schema, printed[at]) !== true)).toBeUndefined();
+  const isDisputed = (schema, at) =>
+    isFound(schema, schemas.at(at - 1)) !== (printed[at] === printed.at(at - 1));
+  expect(schemas.find(isDisputed)).toBeUndefined();
+  expect(new Set(schemas).size).toBeGreaterThan(2 * new Set(printed).size);
+});
+
+test('verdicts on 6,000 generated pairs equal those of Apache Avro', ({ skip }) => {
   const pairs = fc
     .sample(fc.tuple(numbers, numbers), { seed: 1, numRuns: 6_000, unbiased: true })
     .map(([one, other]) =>
@@ -73,9 +137,7 @@ test('verdicts on 6,000 generated pairs equal those of Apache Avro', ({ skip }) 
         JSON.stringify(schemaOf(choices)),
       ),
     );
-  const java = ['-cp', join(jars, '*'), join(import.meta.dirname, 'Verdicts.java')];
-  const input = pairs.flat().join('\n');
-  const verdicts = execFileSync('java', java, { input, encoding: 'utf8' }).trim().split('\n');
+  const verdicts = askAvro('Verdicts.java', pairs.flat(), skip);
   const reasons = pairs.map(([reader, writer]) =>
     incompatibility(parseAvro(reader), parseAvro(writer)),
   );

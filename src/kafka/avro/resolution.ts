@@ -1,5 +1,5 @@
-import { type AvroType, hasDefault } from './parse-avro.ts';
-import { invalidSchema } from './schema-text.ts';
+import { AvroError } from './avro-error.ts';
+import type { AvroType } from './avro-type.ts';
 
 /** By the reader's type: the other types that it can read. */
 const promotions: Readonly<Record<string, readonly string[]>> = {
@@ -15,7 +15,7 @@ const depthMax = 500;
 
 /**
  * Returns the first reason why `reader` cannot read all data of `writer`, by "Schema Resolution" in Avro's specification.
- * Reasons start with their name in Java's SchemaCompatibility. avsc's own resolver is stricter about names and unions.
+ * Reasons start with their name in Java's SchemaCompatibility.
  */
 export function incompatibility(reader: AvroType, writer: AvroType): string | undefined {
   return new Resolution().compare(reader, writer, []);
@@ -31,7 +31,7 @@ class Resolution {
   compare(reader: AvroType, writer: AvroType, path: Path): string | undefined {
     this.#comparisons += 1;
     if (comparisonsMax < this.#comparisons || depthMax < path.length)
-      throw invalidSchema('it is too complex to compare with an earlier version');
+      throw new AvroError('it is too complex to compare with an earlier version');
     const results = this.#results.get(reader) ?? new Map<AvroType, string | undefined>();
     if (!results.has(writer)) {
       this.#results.set(reader, results.set(writer, undefined));
@@ -65,7 +65,7 @@ class Resolution {
       const at = [...path, field.name];
       const type = firstOf([field.name, ...field.aliases], (name) => written.get(name));
       if (type !== undefined) return this.compare(field.type, type, at);
-      if (hasDefault(field)) return undefined;
+      if (field.default !== undefined) return undefined;
       const text = 'the data lacks this field, and it has no default';
       return reason('READER_FIELD_MISSING_DEFAULT_VALUE', at, text);
     });

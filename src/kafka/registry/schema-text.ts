@@ -1,4 +1,4 @@
-import { RegistryError } from '../registry-error.ts';
+import { RegistryError } from './registry-error.ts';
 
 const schemaBytesMax = 262_144;
 const nestingMax = 128;
@@ -38,6 +38,16 @@ export function normalForm(schema: string): string {
     const isBareType = key !== 'default' && entries.length === 1 && 'type' in value;
     return isBareType ? value.type : Object.fromEntries(entries);
   });
+}
+
+/** Gives the integers in `printed` the digits that they have in `sources`. JavaScript rounds those beyond 2^53. */
+export function withDigitsOf(sources: readonly string[], printed: string): string {
+  const longs = new RegExp(`${jsonString.source}|(?<![\\d.])(\\d{16,19})(?![\\d.e])`, 'g');
+  const found = sources.flatMap((source) =>
+    [...source.matchAll(longs)].flatMap(([, digits]) => digits ?? []),
+  );
+  const exact = new Map(found.map((digits) => [Number(digits), digits]));
+  return printed.replace(longs, (whole, digits) => exact.get(Number(digits)) ?? whole);
 }
 
 export function invalidSchema(reason: string): RegistryError {
