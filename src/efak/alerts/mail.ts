@@ -1,4 +1,5 @@
 import type { TlsClientSettings } from '../../base/tls.ts';
+import { foreignHost } from './foreign-host.ts';
 
 /** The SMTP server from `efak.mail.*`. */
 export interface MailServer {
@@ -56,7 +57,7 @@ export async function mailAlert(
   if (send === undefined || server === undefined) return `not sent: ${whyNoMail({ send, server })}`;
   const to = recipientsIn(addresses) ?? [];
   const domains = to.map((address) => addressPattern.exec(address)?.[1] ?? '');
-  const foreign = domains.find((domain) => !hosts.includes('*') && !hosts.includes(domain));
+  const foreign = foreignHost(domains, hosts);
   if (foreign !== undefined) return `not sent: add ${foreign} to efak.alert.hosts`;
   try {
     const refused = await send(server, { to, subject: `EFAK: ${text.slice(0, 150)}`, text });

@@ -1,4 +1,5 @@
 import type { AlertRule } from './alert-rule.ts';
+import { foreignHost } from './foreign-host.ts';
 import { recipientsIn } from './mail.ts';
 
 /** The settings that decide where alerts can go. */
@@ -17,11 +18,11 @@ export function obstacleTo(
   if (channel === 'email' && mailObstacle !== undefined) return mailObstacle;
   const wanted = hostsIn(channel, url);
   if (wanted === undefined) return 'the rule has no valid address';
-  const foreign = wanted.find((host) => !hosts.includes('*') && !hosts.includes(host));
+  const foreign = foreignHost(wanted, hosts);
   return foreign === undefined ? undefined : `add ${foreign} to efak.alert.hosts`;
 }
 
 function hostsIn(channel: AlertRule['channel'], url: string): readonly string[] | undefined {
   if (channel === 'email') return recipientsIn(url)?.map((address) => address.replace(/.*@/, ''));
-  return /^https?:/.test(url) && URL.canParse(url) ? [new URL(url).hostname] : undefined;
+  return /^https?:/i.test(url) && URL.canParse(url) ? [new URL(url).hostname] : undefined;
 }

@@ -57,11 +57,13 @@ export function json(value: unknown, status = 200): Response {
   });
 }
 
-/**
- * Parses the body as an object of strings. Throws ApiError unless it is JSON. HTML forms of other
- * sites cannot send JSON.
- */
+/** Parses the body as an object of strings. Throws like `readObject`. */
 export async function readFields(request: Request): Promise<Readonly<Record<string, string>>> {
+  return fieldsOf(await readObject(request));
+}
+
+/** Throws ApiError unless the body is a JSON object. HTML forms of other sites cannot send JSON. */
+export async function readObject(request: Request): Promise<Readonly<Record<string, unknown>>> {
   if (!/^application\/json\b/i.test(request.headers.get('content-type') ?? '')) {
     throw new ApiError(415, 'badContentType');
   }
@@ -69,6 +71,11 @@ export async function readFields(request: Request): Promise<Readonly<Record<stri
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     throw new ApiError(400, 'badJson');
   }
+  return value as Record<string, unknown>;
+}
+
+/** Leaves out null, and turns all other values into text. */
+export function fieldsOf(value: object): Readonly<Record<string, string>> {
   // A dropped number would become the field's default, such as offset 0.
   return Object.fromEntries(
     Object.entries(value)

@@ -2,7 +2,7 @@ import { parseJson } from '../../base/parse-json.ts';
 import { Producer } from '../../kafka/client/producer/producer.ts';
 import { type ClusterAdmin, requireLeaders } from '../collect/cluster-admin.ts';
 import { adminOf, integerIn } from './route-input.ts';
-import { type ApiCall, ApiError, json, readFields } from './routes.ts';
+import { type ApiCall, ApiError, fieldsOf, json, readObject } from './routes.ts';
 
 type Header = readonly [name: string, value: string | null];
 
@@ -12,12 +12,14 @@ const headersMax = 100;
 const timeouts = { 'max.block.ms': '15000', 'delivery.timeout.ms': '60000' };
 const encoder = new TextEncoder();
 
-/** Sends records to the topic in the path. The value null is empty text, so that it deletes no key by accident. */
+/** Sends records to the topic in the path. The value null is a tombstone, and a missing value is empty text. */
 export async function sendRecords(call: ApiCall): Promise<Response> {
   const { alias = '', topic = '' } = call.parameters;
   const admin = adminOf(call);
-  const { key, ...fields } = await readFields(call.request);
-  const value = fields['tombstone'] === 'true' ? null : (fields['value'] ?? '');
+  const body = await readObject(call.request);
+  const { key, ...fields } = fieldsOf(body);
+  const value =
+    fields['tombstone'] === 'true' || body['value'] === null ? null : (fields['value'] ?? '');
   const count = integerIn(fields['count'], 1, recordsMax, 1);
   call.note(`${count} ${value === null ? 'tombstones' : 'records'}`);
   const headers = headersIn(fields['headers'] || '[]');

@@ -1,21 +1,36 @@
 import { expect, test, vi } from 'vitest';
+import { Admin } from '../../kafka/client/admin/admin.ts';
+import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
 import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
 import { ClusterAdmin } from '../collect/cluster-admin.ts';
 import { startWithOrders } from '../testing/orders-scenario.ts';
 
 const topic = '/api/clusters/cluster1/topics/orders';
 
-test('a missing value and null are sent as empty text, and a tombstone only on request', async () => {
+test('a missing value is sent as empty text, and null as a tombstone', async () => {
   const { efak } = await startWithOrders();
   await efak.fetch('POST', `${topic}/records`, { key: 'gone' });
   await efak.fetch('POST', `${topic}/records`, { key: 'gone', value: null });
   await efak.fetch('POST', `${topic}/records`, { key: 'gone', tombstone: true });
   const { messages } = await efak.json('GET', `${topic}/messages?search=gone&from=earliest`);
-  expect(messages).toMatchObject([
-    { value: { text: '' } },
-    { value: { text: '' } },
-    { value: null },
-  ]);
+  expect(messages).toMatchObject([{ value: { text: '' } }, { value: null }, { value: null }]);
+});
+
+test('a compacted topic is not emptied, and the error says what to change', async () => {
+  const { efak, cluster } = await startWithOrders();
+  const admin = Admin.create(cluster.client(), { 'bootstrap.servers': cluster.bootstrap });
+  const setPolicy = (value) =>
+    cluster.run(
+      new ConfigAdmin(admin).alter({ type: 'topic', name: 'orders' }, [
+        { name: 'cleanup.policy', value },
+      ]),
+    );
+  await setPolicy('compact');
+  expect(await efak.json('POST', `${topic}/truncate`, {})).toMatchObject({
+    message: expect.stringContaining('compact,delete'),
+  });
+  await setPolicy('compact,delete');
+  expect(await efak.json('POST', `${topic}/truncate`, {})).toEqual({});
 });
 
 test('a search finds text that JSON has escaped, but not an escaped backslash', async () => {

@@ -138,7 +138,11 @@ async function configure(call: ApiCall): Promise<Response> {
 async function truncate(call: ApiCall): Promise<Response> {
   const { topic, admin } = topicOf(call);
   await call.beginChange();
-  await admin.truncate(topic);
+  await admin.truncate(topic).catch((error: unknown) => {
+    // Kafka's own message does not name the policy.
+    const isCompacted = error instanceof BrokerError && error.code === 'POLICY_VIOLATION';
+    throw isCompacted ? new ApiError(422, 'compactedTopic', { topic }) : error;
+  });
   return json({});
 }
 

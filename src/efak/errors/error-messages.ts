@@ -68,6 +68,8 @@ export const errorMessages = {
   queriesBusy: 'other queries are running; try again in a few seconds',
   noConnect: 'set {setting} to see Kafka Connect',
   noRecord: '{partition} has no record at offset {offset}',
+  compactedTopic:
+    'Kafka does not delete the records of {topic}, because its cleanup.policy is only compact. Set it to compact,delete, delete the records, and set it back',
   noPartition: '{topic} has no partition {partition}',
   noGroup: '{cluster} has no group {group} that EFAK may describe',
   badResume: 'resume: expected the `next` of a response',

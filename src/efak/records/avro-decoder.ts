@@ -1,137 +1,144 @@
-/// <reference path="../../base/avsc-types.d.ts" />
-import avsc from 'avsc/lib/types.js';
 import { LosslessNumber, stringify } from 'lossless-json';
+import type { AvroType } from '../../kafka/avro/avro-type.ts';
+import { parseAvro } from '../../kafka/avro/parse-avro.ts';
+import { toBase64 } from '../../kafka/protocol/base64.ts';
+import { timeText } from './avro-times.ts';
 import type { PayloadDecoder, SchemaSource } from './schema-registry.ts';
 import { shortestFloat } from './shortest-float.ts';
 
-const { Type, builtins: types } = avsc;
+const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
+/** Records without fields take no bytes, so a short payload could stand for any number of values. */
+const valuesMax = 2_000_000;
 
-/** Node's Buffer, which avsc needs. A browser tab has the package `buffer` in its place. */
-interface Buffer extends Uint8Array {
-  toString(encoding?: 'hex' | 'base64'): string;
+/**
+ * Returns a decoder for JSON in which unions are plain values, numbers keep all digits, bytes are Base64, and dates and
+ * times are ISO 8601. Throws AvroError.
+ */
+export function avroDecoder({ text, references }: SchemaSource): PayloadDecoder {
+  const type = parseAvro(text, [...references.values()]);
+  const read = (payload: Uint8Array) => {
+    try {
+      return new AvroReader(payload).readWhole(type);
+    } catch (error) {
+      if (type.typeName !== 'bytes') throw error;
+      // Confluent's Java serializer writes top-level bytes without the length that Avro specifies.
+      return shownBytes(type, payload);
+    }
+  };
+  return (payload) => stringify(read(payload)) ?? 'null';
 }
 
-/** The part of avsc's reader that `readBlocks` needs. */
-interface Tap {
-  readonly buf: Buffer;
-  readonly pos: number;
-  readFloat(): number;
-  readLong(): number;
-  readString(): string;
-}
+/** Reads Avro's binary encoding. Throws RangeError if the bytes do not fit the type. */
+class AvroReader {
+  readonly #bytes: Uint8Array;
+  #position = 0;
+  #values = 0;
 
-interface Readable {
-  _read(tap: Tap): unknown;
-}
-
-/** avsc's own long refuses values beyond 2^53. */
-const long = types.LongType.__with({
-  fromBuffer: (bytes: Buffer) => new DataView(bytes.buffer, bytes.byteOffset).getBigInt64(0, true),
-  toBuffer: () => new Uint8Array(8),
-  fromJSON: BigInt,
-  toJSON: Number,
-  isValid: (value: unknown) => typeof value === 'bigint',
-  compare: (a: bigint, b: bigint) => Number(a - b),
-});
-
-/** avsc trusts the count of a block. A broken record could make it fill the memory. */
-function readBlocks(tap: Tap, readItem: () => void): void {
-  for (let count = tap.readLong(); count !== 0; count = tap.readLong()) {
-    // The block's size in bytes follows a negative count.
-    if (count < 0) tap.readLong();
-    if (!(Math.abs(count) <= tap.buf.length - tap.pos))
-      throw new RangeError('a collection is longer than the record');
-    for (let left = Math.abs(count); 0 < left; left -= 1) readItem();
+  constructor(bytes: Uint8Array) {
+    this.#bytes = bytes;
   }
-}
 
-class ShortFloat extends types.FloatType {
-  _read(tap: Tap): number {
-    // avsc reports a truncated record after it has read the value.
-    return shortestFloat(tap.readFloat() ?? 0);
+  readWhole(type: AvroType): unknown {
+    const value = this.#read(type);
+    if (this.#position < this.#bytes.length) throw new RangeError('trailing data');
+    return value;
   }
-}
 
-class CheckedArray extends types.ArrayType {
-  _read(tap: Tap): unknown[] {
-    const items: unknown[] = [];
-    readBlocks(tap, () => items.push((this.itemsType as Readable)._read(tap)));
+  #read(type: AvroType): unknown {
+    if (valuesMax < ++this.#values) throw new RangeError('too many values');
+    const { types, symbols, fields, itemsType, valuesType, size } = type;
+    if (types) return this.#read(this.#choose(types));
+    if (symbols) return this.#choose(symbols);
+    if (fields) return Object.fromEntries(fields.map((each) => [each.name, this.#read(each.type)]));
+    if (itemsType) return this.#blocks(() => this.#read(itemsType));
+    if (valuesType)
+      return Object.fromEntries(this.#blocks(() => [this.#string(), this.#read(valuesType)]));
+    return size === undefined ? this.#primitive(type) : shownBytes(type, this.#take(size));
+  }
+
+  #primitive(type: AvroType): unknown {
+    switch (type.typeName) {
+      case 'null':
+        return null;
+      case 'boolean':
+        return this.#view(1).getUint8(0) !== 0;
+      case 'float':
+        return finite(shortestFloat(this.#view(4).getFloat32(0, true)));
+      case 'double':
+        return finite(this.#view(8).getFloat64(0, true));
+      case 'string':
+        return this.#string();
+      case 'bytes':
+        return shownBytes(type, this.#take(Number(this.#long())));
+      default: {
+        const value = this.#long();
+        return timeText(type.attributes?.['logicalType'], value) ?? value;
+      }
+    }
+  }
+
+  #blocks<T>(readItem: () => T): T[] {
+    const items: T[] = [];
+    for (let count = Number(this.#long()); count !== 0; count = Number(this.#long())) {
+      // The block's size in bytes follows a negative count.
+      if (count < 0) this.#long();
+      if (this.#bytes.length - this.#position < Math.abs(count))
+        throw new RangeError('a collection is longer than the record');
+      for (let left = Math.abs(count); 0 < left; left -= 1) items.push(readItem());
+    }
     return items;
   }
-}
 
-class CheckedMap extends types.MapType {
-  _read(tap: Tap): object {
-    const entries: [string, unknown][] = [];
-    readBlocks(tap, () =>
-      entries.push([tap.readString(), (this.valuesType as Readable)._read(tap)]),
-    );
-    return Object.fromEntries(entries);
+  #choose<T>(options: readonly T[]): T {
+    const index = Number(this.#long());
+    const chosen = options[index];
+    if (chosen === undefined) throw new RangeError(`invalid index of a union or an enum: ${index}`);
+    return chosen;
+  }
+
+  #string(): string {
+    return utf8.decode(this.#take(Number(this.#long())));
+  }
+
+  #long(): bigint {
+    let zigzag = 0n;
+    for (let shift = 0n; shift < 70n; shift += 7n) {
+      const byte = this.#bytes[this.#position++];
+      if (byte === undefined) throw new RangeError('truncated data');
+      zigzag |= BigInt(byte & 0x7f) << shift;
+      if (byte < 0x80) return BigInt.asIntN(64, (zigzag >> 1n) ^ -(zigzag & 1n));
+    }
+    throw new RangeError('a number is too long');
+  }
+
+  #view(length: number): DataView {
+    const { buffer, byteOffset } = this.#take(length);
+    return new DataView(buffer, byteOffset, length);
+  }
+
+  #take(length: number): Uint8Array {
+    const end = this.#position + length;
+    if (length < 0 || this.#bytes.length < end) throw new RangeError('truncated data');
+    const taken = this.#bytes.subarray(this.#position, end);
+    this.#position = end;
+    return taken;
   }
 }
 
 /** A decimal is a big-endian integer with a fixed number of digits after the point. */
-class Decimal extends types.LogicalType {
-  readonly #scale: number;
-
-  constructor(schema: unknown, options: object) {
-    super(schema, options);
-    this.#scale = Math.min(100, (schema as { readonly scale?: number }).scale ?? 0);
-  }
-
-  _fromValue(bytes: Buffer): LosslessNumber {
-    const whole = BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.toString('hex')}`));
-    const digits = String(whole < 0n ? -whole : whole).padStart(this.#scale + 1, '0');
-    const point = digits.length - this.#scale;
-    return new LosslessNumber(
-      `${whole < 0n ? '-' : ''}${digits.slice(0, point)}.${digits.slice(point)}`.replace(/\.$/, ''),
-    );
-  }
+function shownBytes({ attributes = {} }: AvroType, bytes: Uint8Array): LosslessNumber | string {
+  if (attributes['logicalType'] !== 'decimal') return toBase64(bytes);
+  const scale = Math.max(0, Math.min(100, Math.trunc(Number(attributes['scale'])) || 0));
+  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const whole = BigInt.asIntN(8 * bytes.length, BigInt(`0x0${hex}`));
+  const digits = String(whole < 0n ? -whole : whole).padStart(scale + 1, '0');
+  const point = digits.length - scale;
+  return new LosslessNumber(
+    `${whole < 0n ? '-' : ''}${digits.slice(0, point)}.${digits.slice(point)}`.replace(/\.$/, ''),
+  );
 }
 
-/** Returns a decoder for JSON in which unions are plain values, numbers keep all digits, and bytes are Base64. */
-export function avroDecoder(
-  { text, references }: SchemaSource,
-  asBuffer: (bytes: Uint8Array) => Buffer,
-): PayloadDecoder {
-  const options = { registry: {}, logicalTypes: { decimal: Decimal }, wrapUnions: true, typeHook };
-  // Defaults are only for readers with another schema. Java accepts some that avsc would refuse.
-  const parse = (schema: string) =>
-    Type.forSchema(
-      JSON.parse(schema, (key, value) => (key === 'default' ? undefined : value)),
-      options,
-    );
-  for (const reference of references.values()) parse(reference);
-  const type = parse(text) as { fromBuffer(bytes: Buffer): unknown };
-  const schema = JSON.parse(text) as string | { readonly type?: unknown };
-  const isBytes = (typeof schema === 'string' ? schema : schema.type) === 'bytes';
-  const read = (bytes: Buffer) => {
-    try {
-      return type.fromBuffer(bytes);
-    } catch (error) {
-      if (!isBytes) throw error;
-      // Confluent's Java serializer writes top-level bytes without the length that Avro specifies.
-      return type instanceof Decimal ? type._fromValue(bytes) : bytes;
-    }
-  };
-  return (payload) => stringify(plain(read(asBuffer(payload)))) ?? 'null';
-}
-
-function typeHook(schema: unknown, options: object): object | undefined {
-  const name = typeof schema === 'string' ? schema : (schema as { readonly type?: unknown }).type;
-  if (name === 'long') return long;
-  if (name === 'float') return new ShortFloat();
-  if (name === 'array') return new CheckedArray(schema, options);
-  return name === 'map' ? new CheckedMap(schema, options) : undefined;
-}
-
-function plain(value: unknown): unknown {
-  if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
-  if (typeof value !== 'object' || value === null || value instanceof LosslessNumber) return value;
-  if (value instanceof Uint8Array) return (value as Buffer).toString('base64');
-  if (Array.isArray(value)) return value.map(plain);
-  // A branch of a union inherits this method. A record could only have a field of that name.
-  const isBranch = !Object.hasOwn(value, 'unwrap') && 'unwrap' in value;
-  if (isBranch) return plain(Object.values(value)[0]);
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, plain(field)]));
+/** JSON has no NaN and no Infinity. */
+function finite(value: number): number | string {
+  return Number.isFinite(value) ? value : String(value);
 }

@@ -69,7 +69,7 @@ test.each([
   ['{"type":"bytes","logicalType":"decimal","precision":5,"scale":2}', '267.29'],
 ])('a record with the schema %s has no length', (text, json) => {
   const source = { text, references: new Map() } as Parameters<typeof avroDecoder>[0];
-  expect(avroDecoder(source, (bytes) => Buffer.from(bytes))(Buffer.from('hi'))).toBe(json);
+  expect(avroDecoder(source)(Buffer.from('hi'))).toBe(json);
 });
 
 test('records say that the registry is down, and are decoded when it is back', async () => {

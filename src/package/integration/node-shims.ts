@@ -28,7 +28,7 @@ const aliases = new Map([
  * real ones.
  */
 const wantsShims =
-  /\/(node_modules\/(avsc|kafkajs|readable-stream|string_decoder|safe-buffer)|src\/lab\/runtime\/nodejs)\//;
+  /\/(node_modules\/(kafkajs|readable-stream|string_decoder|safe-buffer)|src\/lab\/runtime\/nodejs)\//;
 
 function resolve(id: string, importer = ''): string | undefined {
   const alias = aliases.get(id.replace(/^node:/, ''));

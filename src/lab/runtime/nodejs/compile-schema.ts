@@ -1,10 +1,9 @@
-import { Buffer } from 'buffer/';
 import { avroDecoder } from '../../../efak/records/avro-decoder.ts';
 import type { PayloadDecoder, SchemaSource } from '../../../efak/records/schema-registry.ts';
 
-/** Compiles a schema for the lab's EFAK. It shares avsc with the lab's schema registry. */
+/** Compiles a schema for the lab's EFAK. */
 export function compileSchema(source: SchemaSource): PayloadDecoder {
   if (source.type !== 'AVRO')
     throw new TypeError(`EFAK in a browser tab cannot decode ${source.type}`);
-  return avroDecoder(source, (bytes) => Buffer.from(bytes));
+  return avroDecoder(source);
 }

@@ -64,6 +64,8 @@ export const zh: typeof errorMessages = {
   queriesBusy: '有其他查询正在运行，请几秒后再试',
   noConnect: '设置 {setting} 后才能查看 Kafka Connect',
   noRecord: '{partition} 在 offset {offset} 处没有记录',
+  compactedTopic:
+    '{topic} 的 cleanup.policy 只有 compact，Kafka 不允许清空。请先改成 compact,delete，清空记录后再改回来',
   noPartition: '{topic} 没有分区 {partition}',
   noGroup: '{cluster} 中没有消费者组 {group}，或者 EFAK 无权查看它',
   badResume: 'resume 应为响应中的 `next`',
