@@ -6,6 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
 import { Admin } from '../client/admin/admin.ts';
+import { shareFetchRequest } from '../protocol/schemas/78-share-fetch.ts';
 import { startKafka } from './start-kafka.ts';
 
 test('a topic may be a name or have the spelling of kafkajs', async () => {
@@ -35,6 +36,27 @@ test('an unknown option gives a warning, and Kafka starts', async () => {
     "startKafka ignores the unknown option 'topic'. Did you mean 'topics'?",
     "startKafka ignores the unknown topic option 'partition'. Did you mean 'partitions'?",
   ]);
+});
+
+test('a misspelled setting gives a warning, and share groups have a switch', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  const properties = { 'group.coordinator.rebalance.protocols': 'classic,share' };
+  await expect(startKafka({ properties })).rejects.toThrow('shareGroups');
+  const kafka = await startKafka({
+    brokers: 2,
+    shareGroups: true,
+    properties: { 'num.partitons': '6' },
+  });
+  onTestFinished(kafka.stop);
+  expect(warn.mock.calls.flat()).toEqual([
+    expect.stringMatching(/num\.partitons.*num\.partitions/),
+  ]);
+  for (const server of kafka.bootstrapServers.split(',')) {
+    const admin = Admin.create(nodeProgramContext([]), { 'bootstrap.servers': server });
+    const { versions } = await admin.client.anyConnection().finally(() => admin.close());
+    expect(versions.has(shareFetchRequest.apiKey)).toBe(true);
+  }
 });
 
 test('a failed topic frees the port, and a taken port is named', async () => {

@@ -4,6 +4,7 @@ import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
 import { MemoryFileSystem } from '../../base/host/virtual/memory-file-system.ts';
 import { nearestName } from '../../base/nearest-name.ts';
 import { formatLogDirs } from '../broker/config/format-log-dirs.ts';
+import { unusedConfigWarnings } from '../broker/config/unused-configs.ts';
 import { type RunningNode, startNode } from '../broker/start-node.ts';
 import { Admin } from '../client/admin/admin.ts';
 import { withSecurityFiles } from '../client/connection/security-files.ts';
@@ -14,6 +15,7 @@ import { type AdvertisedAddress, advertisedBy, withAdvertised } from './advertis
 import { type RegistryOptions, withRegistry } from './embedded-registry.ts';
 import { errorLogger } from './error-logger.ts';
 import { type BrokerAddress, type GuestListener, guestProperties } from './guest-listener.ts';
+import { turnOnShareGroups } from './share-groups.ts';
 
 export interface KafkaOptions {
   /** The number of brokers, 1 by default. Each is also a controller. */
@@ -44,6 +46,8 @@ export interface KafkaOptions {
   readonly clientProperties?: Readonly<Record<string, string>>;
   /** Adds a listener to each broker for clients that reach the brokers through a tunnel. */
   readonly guests?: GuestListener;
+  /** Turns share groups (KIP-932) on. They then stay on in a `folder`. */
+  readonly shareGroups?: boolean;
   /** Also starts a schema registry with Confluent's REST API. */
   readonly schemaRegistry?: boolean | RegistryOptions;
 }
@@ -154,8 +158,8 @@ export async function startKafka(
       'bootstrap.servers': servers,
     });
     await createTopics(Admin.create(ports, client), options);
-    const registryPorts = { ...ports, logger: errorLogger(ctx, 'Schema registry') };
-    return await withRegistry(kafka, registryPorts, client, options.schemaRegistry);
+    if (options.shareGroups) await turnOnShareGroups(Admin.create(ports, client));
+    return await withRegistry(kafka, ctx, client, options.schemaRegistry);
   } catch (error) {
     await kafka.stop();
     throw error;
@@ -189,6 +193,7 @@ const optionNames = Object.keys({
   properties: true,
   clientProperties: true,
   guests: true,
+  shareGroups: true,
   schemaRegistry: true,
 } satisfies Record<keyof KafkaOptions, true>);
 
@@ -210,13 +215,26 @@ function readOptions(given: LooseKafkaOptions): KafkaOptions {
     !(Number.isInteger(replicas) && 0 < replicas && replicas <= brokers)
   )
     throw new TypeError(`replicationFactor must be an integer from 1 to brokers (${brokers}).`);
+  const properties = asText(given.properties);
+  checkProperties(properties);
   const topics = typeof given.topics === 'string' ? [given.topics] : (given.topics ?? []);
   return {
     ...given,
     topics: Array.from(topics, toTopic),
-    properties: asText(given.properties),
+    properties,
     clientProperties: asText(given.clientProperties),
   };
+}
+
+/** Warns of settings that are unknown or have no effect, because a broker's own warnings are not shown. Throws TypeError. */
+function checkProperties(properties: Readonly<Record<string, string>>): void {
+  if (/\bshare\b/i.test(properties['group.coordinator.rebalance.protocols'] ?? '')) {
+    throw new TypeError(
+      'Remove share from group.coordinator.rebalance.protocols. The option shareGroups, or --share-groups, turns share groups on.',
+    );
+  }
+  for (const warning of unusedConfigWarnings(new Map(Object.entries(properties))))
+    process.emitWarning(warning);
 }
 
 /** Converts numbers and booleans, which callers in JavaScript pass for settings. */

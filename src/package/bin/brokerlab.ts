@@ -6,6 +6,7 @@ await runCommandLine(process.argv.slice(2), {
   serve: async () => (await import('../commands/serve.ts')).serve,
   kafka: async () => (await import('../commands/kafka.ts')).kafka,
   efak: async () => (await import('../commands/efak.ts')).efak,
+  'schema-registry': async () => (await import('../commands/schema-registry.ts')).schemaRegistry,
   bridge: async () => (await import('../commands/bridge.ts')).bridge,
   roster: async () => (await import('../commands/roster.ts')).roster,
   new: async () => (await import('../integration/commands/new-course.ts')).newCourse,

@@ -38,7 +38,7 @@ async function run(
 async function overview(commands: Commands): Promise<string> {
   const rows = await Promise.all(
     Object.entries(commands).map(
-      async ([name, load]) => `  ${name.padEnd(8)}${(await load()).summary}`,
+      async ([name, load]) => `  ${name.padEnd(17)}${(await load()).summary}`,
     ),
   );
   const tools = toolNames()

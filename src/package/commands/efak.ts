@@ -1,13 +1,14 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
-import { NetworkError } from '../../base/network.ts';
 import { resolvePath } from '../../base/paths.ts';
 import type { ExitCode, ProgramContext } from '../../base/program.ts';
+import { sleep } from '../../base/scheduler.ts';
 import { StartError } from '../../base/start-error.ts';
 import { type FileLock, lockFile } from '../../efak/programs/lock-file.ts';
 import { StoreError } from '../../efak/store/sql-database.ts';
 import { packageRoot } from '../server/package-root.ts';
+import { isListening, readBootstrapServers } from './cluster-address.ts';
 import { type Arguments, type Command, print, UsageError } from './command.ts';
 import { requirePort } from './require-port.ts';
 import { runScript } from './tools.ts';
@@ -33,12 +34,7 @@ export const efak: Command = {
   async run(args) {
     const home = resolve(args.text('dir') ?? '.efak');
     if (hasOwnSettings(home)) return await runWithOwnSettings(home, args);
-    const servers = args.text('bootstrap-server') ?? '';
-    if (!servers.split(',').every((server) => /^ *[\w.:[\]-]+:\d+ *$/.test(server))) {
-      throw new UsageError(
-        `--bootstrap-server needs HOST:PORT, such as localhost:9092${servers && `, but is '${servers}'`}.`,
-      );
-    }
+    const servers = readBootstrapServers(args);
     const { host, port } = addressOf(args);
     await requirePort(host, port);
     const ctx = nodeProgramContext([]);
@@ -60,13 +56,29 @@ export const efak: Command = {
       const login = existsSync(join(home, databaseFile))
         ? ''
         : ' The first login is admin / 123456.';
-      print(`EFAK is served at http://${host}:${port}.${login}`);
-      return await runServer(home);
+      const running = runServer(home);
+      if (await listensBefore(ctx, `${host}:${port}`, running))
+        print(`EFAK is served at http://${host}:${port}.${login}`);
+      return await running;
     } finally {
       await lock.release();
     }
   },
 };
+
+/** Waits until the server listens. Returns false if it ends first. */
+async function listensBefore(
+  ctx: ProgramContext,
+  server: string,
+  ended: Promise<unknown>,
+): Promise<boolean> {
+  const hasEnded = ended.then(() => true);
+  // Windows cannot connect to the address that stands for all.
+  while (!(await isListening(ctx, server.replace(/^(0\.0\.0\.0|::)(?=:\d+$)/, 'localhost')))) {
+    if (await Promise.race([hasEnded, sleep(ctx.scheduler, 50)])) return false;
+  }
+  return true;
+}
 
 /** Returns where the server will listen. `--set` comes last in the settings, so it wins. Throws UsageError. */
 function addressOf(args: Arguments): { readonly host: string; readonly port: number } {
@@ -137,22 +149,8 @@ async function runServer(home: string): Promise<ExitCode> {
 }
 
 /** Prints a warning if none of the servers accepts a connection. */
-export async function warnIfUnreachable(
-  { network }: ProgramContext,
-  servers: string,
-): Promise<void> {
-  const isListening = async (server: string): Promise<boolean> => {
-    const [, host = '', port] = /^ *\[?(.*?)\]?:(\d+) *$/.exec(server) ?? [];
-    if (65_535 < Number(port)) return false;
-    try {
-      (await network.connect({ host, port: Number(port) }, { timeoutMs: 2_000 })).dispose();
-      return true;
-    } catch (error) {
-      if (error instanceof NetworkError) return false;
-      throw error;
-    }
-  };
-  if ((await Promise.all(servers.split(',').map(isListening))).includes(true)) return;
+export async function warnIfUnreachable(ctx: ProgramContext, servers: string): Promise<void> {
+  if (await isListening(ctx, servers)) return;
   process.stderr.write(
     `Warning: no broker responds at ${servers}. EFAK keeps trying. \`brokerlab kafka\` starts one.\n`,
   );

@@ -2,7 +2,6 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { StartError } from '../../base/start-error.ts';
-import { unusedConfigWarnings } from '../../kafka/broker/config/unused-configs.ts';
 import type { RegistryOptions } from '../../kafka/embedded/embedded-registry.ts';
 import { startKafka } from '../../kafka/embedded/start-kafka.ts';
 import { type Arguments, type Command, print, UsageError, untilStopped } from './command.ts';
@@ -21,6 +20,7 @@ export const kafka: Command = {
     advertise: ['HOST[:PORT]', 'the address that clients use, if it differs from --host'],
     topic: ['NAME[:PARTITIONS]', 'creates a topic unless it exists; repeatable'],
     set: ['NAME=VALUE', 'a setting of server.properties; repeatable'],
+    'share-groups': ['', 'turns share groups on'],
     'schema-registry': ['', 'also runs a schema registry on --host'],
     'schema-registry-port': ['N', 'its port; default: 8081'],
   },
@@ -35,8 +35,10 @@ export const kafka: Command = {
     const port = args.number('port', 1, 65_536 - brokers) ?? 9092;
     for (let each = port; each < port + brokers; each += 1) await requirePort(host, each);
     const schemaRegistry = await registryFor(args, host);
-    for (const warning of unusedConfigWarnings(new Map(Object.entries(chosen.properties ?? {}))))
-      process.stderr.write(`${warning}\n`);
+    // `startKafka` warns of misspelled settings. Node would add a process id and advice on tracing.
+    process
+      .removeAllListeners('warning')
+      .on('warning', ({ message }) => process.stderr.write(`${message}\n`));
     const folder =
       dir === undefined ? mkdtempSync(join(tmpdir(), 'brokerlab-kafka-')) : resolve(dir);
     try {
@@ -46,6 +48,7 @@ export const kafka: Command = {
         folder,
         host,
         port,
+        shareGroups: args.has('share-groups'),
         schemaRegistry,
       }).catch((cause: Error) => {
         throw new StartError(cause.message, { cause });
