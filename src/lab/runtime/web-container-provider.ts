@@ -2,6 +2,7 @@ import containerFilesUrl from '../../../sandboxes/container/libs/container-files
 import jqUrl from '../../../sandboxes/jq/libs/jq.bin?url';
 import inspectorUrl from './inspector-worker.ts?worker&url';
 import { kafkaHomeFiles } from './kafka-home.ts';
+import { frameUrl } from './web-container/frame-url.ts';
 import { WebContainerProvider } from './web-container/web-container-boot.ts';
 
 /** The package reads the same global, for a service that is hosted elsewhere. */
@@ -20,8 +21,7 @@ export const webContainerProvider = (apiKey = ''): WebContainerProvider =>
       hasBooted = true;
       return await WebContainer.boot({ coep: 'require-corp', workdirName: 'lab' });
     },
-    probe: (signal) =>
-      fetch(new URL('/headless?coep=require-corp', service), { mode: 'no-cors', signal }),
+    probe: (signal) => fetch(frameUrl(service, apiKey), { mode: 'no-cors', signal }),
     obstacle: () =>
       globalThis.crossOriginIsolated
         ? undefined

@@ -71,6 +71,45 @@ test('a container that cannot transfer ports ends in the in-tab lab, with its er
   await page.getByText('Transferring a port is not implemented').waitFor();
 });
 
+test('an error before the kernel starts is shown, and the next lab does not try again', async () => {
+  const blocked = await startStandIn('early-error');
+  onTestFinished(blocked.close);
+  const { page } = await open(site.origin + lesson, blocked.initScript);
+  await page.getByRole('combobox').selectOption('webcontainer');
+  await page.evaluate('lab.start()');
+  await page.getByText('Third-party cookies are blocked').waitFor();
+  await page.goto(`${site.origin}/zh/00-start/02-producer/`);
+  expect(await page.evaluate('lab.provider')).toBe('in-tab');
+});
+
+test('the learner need not wait for a container', async () => {
+  const { page, exec } = await open('about:blank');
+  await page.route('**/headless?*', async (route) =>
+    route.fulfill({ response: await route.fetch(), body: '' }),
+  );
+  await page.goto(`${site.origin}${lesson}?runtime=webcontainer`);
+  const result = exec('echo ok');
+  await page.getByRole('button', { name: '改在本标签页中运行' }).click();
+  expect(await result).toMatchObject({ stdout: 'ok\n' });
+  expect(await page.evaluate('lab.provider')).toBe('in-tab');
+});
+
+test('after a damaged line, the saved machines continue in the tab', async () => {
+  const own = await startStandIn();
+  onTestFinished(own.close);
+  const { page, exec } = await open(`${site.origin}${lesson}?runtime=webcontainer`, own.initScript);
+  await exec('echo 保存 > note');
+  await untilLabIsSaved(page);
+  own.damageOutput();
+  await Promise.all([
+    page.waitForEvent('load'),
+    page.getByRole('button', { name: '在本标签页中继续' }).click(),
+  ]);
+  await page.waitForFunction('window.lab?.start');
+  expect(await exec('cat note')).toMatchObject({ stdout: '保存\n' });
+  expect(await page.evaluate('lab.provider')).toBe('in-tab');
+});
+
 test('a container that never responds ends in the in-tab lab', async () => {
   const { page, exec } = await open('about:blank');
   await page.clock.install();

@@ -7,13 +7,21 @@ import {
   SandboxUnavailableError,
 } from '../../lab/runtime/provider.ts';
 import { isConfined } from '../playground/confinement.ts';
-import { chosenRuntime, type Runtime } from './runtime-choice.ts';
+import { chooseRuntime, chosenRuntime, type Runtime } from './runtime-choice.ts';
+
+/** Offers to stop waiting for a WebContainer. Returns a function that withdraws the offer. */
+type TabOffer = (useTab: () => void) => () => void;
 
 /**
  * Starts the requested provider. If a WebContainer is not available, starts in-tab machines instead
- * and adds the reason to the sandbox's notices. A confined page gets confined machines, whatever it requests.
+ * and adds the reason to the sandbox's notices. Later labs then start in the tab too, until the learner chooses again.
+ * A confined page gets confined machines, whatever it requests.
  */
-export async function bootSandbox(wish: Runtime, wanted: BootOptions): Promise<Sandbox> {
+export async function bootSandbox(
+  wish: Runtime,
+  wanted: BootOptions,
+  offerTab?: TabOffer,
+): Promise<Sandbox> {
   // The shell gives its hints in this language.
   const env = { LANGUAGE: document.documentElement.lang.replace('-', '_') };
   const options = { ...wanted, env: { ...env, ...wanted.env } };
@@ -23,11 +31,18 @@ export async function bootSandbox(wish: Runtime, wanted: BootOptions): Promise<S
   }
   const kind = chosenRuntime(wish);
   if (kind === 'in-tab') return (await loadProvider('in-tab')).boot(options);
+  const waiting = new AbortController();
+  options.signal?.addEventListener('abort', () => waiting.abort());
+  const withdraw = offerTab?.(() => waiting.abort());
   try {
-    return await (await loadProvider('webcontainer')).boot(options);
+    const provider = await loadProvider('webcontainer');
+    return await provider.boot({ ...options, signal: waiting.signal }).finally(withdraw);
   } catch (error) {
     if (!(error instanceof SandboxUnavailableError)) throw error;
+    // A page that cannot have a container says so at once, and another page may be able to.
+    if (crossOriginIsolated) chooseRuntime('in-tab');
     const sandbox = await (await loadProvider('in-tab')).boot(options);
+    if (waiting.signal.aborted) return sandbox;
     return withNotice(sandbox, { id: 'provider-fallback', text: error.message });
   }
 }

@@ -13,6 +13,7 @@ import { bootSandbox } from './boot.ts';
 import { setStatus } from './lab-panel.ts';
 import { filesOfNewMachines } from './new-machines.ts';
 import type { LabNotes } from './panes/lab-notes.tsx';
+import { chooseRuntime } from './runtime-choice.ts';
 import { FileSaver } from './saving/file-saver.ts';
 import { LabSaving } from './saving/save-lab.ts';
 import { type SavedScreens, takeScreens } from './saving/saved-screens.ts';
@@ -82,10 +83,12 @@ export class LabMachines {
       gateway: classGateway(),
       env: lesson.lab.classCluster ? classEnvironment(lesson.lab.machines) : undefined,
       onProgress: (step) => setStatus(bootStepIn(textsIn(bootTexts, lesson.lang), step)),
-      onFailure: (reason) => view.notes.showFailure(fill(text.labLost, { reason })),
+      onFailure: (reason) => this.#sayLost(reason),
     };
     if (readFlag(this.#unpreparedFlag)) await forgetSlot(this.#slot.id);
-    const sandbox = await bootSandbox(lesson.lab.runtime, options);
+    const sandbox = await bootSandbox(lesson.lab.runtime, options, (run) =>
+      view.notes.show({ text: text.containerStarting, actions: [{ label: text.runInTab, run }] }),
+    );
     this.#sandbox = sandbox;
     const isNew = sandbox.restored === undefined;
     storeFlag(this.#unpreparedFlag, isNew);
@@ -96,6 +99,23 @@ export class LabMachines {
     this.#saving.introduce(this.#slot);
     this.#slot = { id: this.#slot.id, others: this.#slot.others };
     await view.open(saved);
+  }
+
+  /** The lost machines cannot save or stop, so a new page takes the saved ones over. */
+  #sayLost(reason: string): void {
+    const { text } = this.#context;
+    const run = () => {
+      chooseRuntime('in-tab');
+      location.reload();
+    };
+    this.#view.notes.show({
+      text: fill(text.labLost, { reason: /[.。]\s*$/.test(reason) ? reason : `${reason}.` }),
+      isFailure: true,
+      ...(this.#sandbox?.kind === 'webcontainer' && {
+        actions: [{ label: text.continueInTab, run }],
+      }),
+    });
+    setStatus(text.labStopped);
   }
 
   /** Saves these machines and runs another saved lab of this lesson. */

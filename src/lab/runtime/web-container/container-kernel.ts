@@ -4,30 +4,51 @@ import { readyText, TerminalLine } from './terminal-line.ts';
 
 export interface ContainerKernel {
   readonly port: Port;
-  /** Rejects when the kernel's process ends or the container reports an error. */
+  /** Rejects when the kernel's process ends, sends a damaged line, or is silent although it is watched. */
   readonly failed: Promise<never>;
+  /** Calls `ping` whenever the kernel has been silent for a second. The kernel must respond to it. */
+  watch(ping: () => void): void;
   close(): void;
 }
+
+const silentSecondsMax = 10;
 
 /** Starts the kernel's process in a container whose files are mounted. Resolves when it reads its input. */
 export async function startKernel(container: WebContainer): Promise<ContainerKernel> {
   const process = await container.spawn('node', ['kernel/container-kernel.cjs']);
   const input = process.input.getWriter();
-  const line = new TerminalLine('page', (text) => void input.write(text));
-  const failed = new Promise<never>((_, reject) => {
-    container.on('error', ({ message }) => reject(new Error(message)));
-    process.exit.then((code) => {
-      const output = line.otherOutput.replace(readyText, '').trim();
-      reject(new Error(`the kernel exited with code ${code}. ${output}`));
-    }, reject);
-  });
-  const ready = new Promise<void>((resolve, reject) => {
+  const { promise: failed, reject: fail } = Promise.withResolvers<never>();
+  const line = new TerminalLine('page', (text) => void input.write(text).catch(fail));
+  process.exit.then((code) => {
+    const output = line.otherOutput.replace(readyText, '').trim();
+    fail(new Error(`the kernel exited with code ${code}. ${output}`));
+  }, fail);
+  // Ticks are counted instead of time, so that a computer that has slept does not blame the container.
+  let silentTicks = 0;
+  let timer: ReturnType<typeof setInterval> | undefined;
+  const ready = new Promise<void>((resolve) => {
     const write = (text: string) => {
+      silentTicks = 0;
       line.receive(text);
       if (line.otherOutput.includes(readyText)) resolve();
     };
-    process.output.pipeTo(new WritableStream({ write })).catch(reject);
+    process.output.pipeTo(new WritableStream({ write })).catch(fail);
   });
   await Promise.race([ready, failed]);
-  return { port: line.port, failed, close: () => line.close() };
+  return {
+    port: line.port,
+    failed,
+    watch(ping) {
+      timer = setInterval(() => {
+        silentTicks += 1;
+        if (silentTicks === 2) ping();
+        if (silentTicks === silentSecondsMax + 2)
+          fail(new Error(`the container has not responded for ${silentSecondsMax} s`));
+      }, 1_000);
+    },
+    close() {
+      clearInterval(timer);
+      line.close();
+    },
+  };
 }

@@ -1,7 +1,7 @@
 import type { Sandbox } from '../provider.ts';
 
 const program = `
-const server = require('net').createServer((socket) => socket.on('data', () => process.exit(0)));
+const server = require('net').createServer((socket) => socket.on('data', (text) => /^GET /.test(text) || process.exit(0)));
 server.listen(0, () => {
   const command = 'kafka-storage.sh random-uuid | nc 127.0.0.1 ' + server.address().port;
   require('child_process').exec(command, (error, output, errors) => {

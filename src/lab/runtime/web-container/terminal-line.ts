@@ -27,6 +27,9 @@ export class TerminalLine {
   readonly #write: (text: string) => void;
   readonly #channels = new Map<number, Port>();
   #lastChannel: number;
+  /** A frame begins with its number and its length, which reveal a line that is lost or cut. */
+  #sentFrames = 0;
+  #receivedFrames = 0;
   #partialLine = '';
   #partialFrame = '';
   #received: object[] = [];
@@ -51,7 +54,7 @@ export class TerminalLine {
     this.port = wrapPort(this.#names.portOf(0));
   }
 
-  /** Takes text from the terminal, in chunks of any size. */
+  /** Takes text from the terminal, in chunks of any size. Throws if a frame is damaged. */
   receive(text: string): void {
     const lines = (this.#partialLine + text).split(/[\r\n]+/);
     this.#partialLine = lines.pop() ?? '';
@@ -73,7 +76,10 @@ export class TerminalLine {
     this.#partialFrame += line.slice(mark.length, -1);
     if (line.endsWith('+')) return;
     this.#received = [];
-    const [channel, message] = decodeMessage(this.#partialFrame, this.#names) as Frame;
+    const text = this.#partialFrame.slice(this.#partialFrame.indexOf(' ') + 1);
+    if (!this.#partialFrame.startsWith(`${this.#receivedFrames++},${text.length} `))
+      throw new RangeError('a line on the container’s terminal was damaged or lost');
+    const [channel, message] = decodeMessage(text, this.#names) as Frame;
     this.#partialFrame = '';
     const port = this.#channels.get(channel);
     if (message !== undefined) port?.post(message, this.#received);
@@ -90,7 +96,8 @@ export class TerminalLine {
   }
 
   #send(frame: Frame): void {
-    const text = encodeMessage(frame, this.#names);
+    const encoded = encodeMessage(frame, this.#names);
+    const text = `${this.#sentFrames++},${encoded.length} ${encoded}`;
     let lines = '\n';
     for (let at = 0; at < text.length; at += lineLengthMax) {
       const end = at + lineLengthMax;

@@ -43,7 +43,7 @@ export class WebContainerProvider implements SandboxProvider {
 
   async boot(options: BootOptions): Promise<Sandbox> {
     options.onProgress?.('Looking for stackblitz.com');
-    await this.probe();
+    await this.probe(options.signal);
     options.onProgress?.('Starting a WebContainer');
     const container = await this.#bootContainer(options.signal);
     let isTornDown = false;
@@ -52,10 +52,14 @@ export class WebContainerProvider implements SandboxProvider {
       if (!isTornDown) container.teardown();
       isTornDown = true;
     };
+    // The service reports blocked cookies here, and `mount` may then never end.
+    const reported = new Promise<never>((_, reject) => {
+      container.on('error', ({ message }) => reject(new Error(message)));
+    });
     try {
       const limitMs = 4 * (this.#options.bootTimeoutMs ?? defaultBootTimeoutMs);
       return await withDeadline(
-        this.#bootLab(container, options, teardown),
+        Promise.race([reported, this.#bootLab(container, options, { teardown, reported })]),
         limitMs,
         options.signal,
       );
@@ -68,7 +72,7 @@ export class WebContainerProvider implements SandboxProvider {
   async #bootLab(
     container: WebContainer,
     options: BootOptions,
-    teardown: () => void,
+    { teardown, reported }: { teardown(): void; readonly reported: Promise<never> },
   ): Promise<Sandbox> {
     const { machines, files, saveAs, env } = options;
     const { systemFiles, inspectorUrl } = this.#options;
@@ -98,19 +102,22 @@ export class WebContainerProvider implements SandboxProvider {
     };
     await Promise.race([sandbox.boot(request, request.store && [request.store]), kernel.failed]);
     await Promise.race([runStartTest(sandbox), kernel.failed]);
-    kernel.failed.catch(({ message }: Error) => isDisposed || options.onFailure?.(message));
+    kernel.watch(() => void sandbox.network.faults().catch(() => undefined));
+    Promise.race([kernel.failed, reported]).catch(
+      ({ message }: Error) => isDisposed || options.onFailure?.(message),
+    );
     options.onProgress?.('Ready');
     return sandbox;
   }
 
   /** Rejects with SandboxUnavailableError if this page cannot have a container or cannot reach StackBlitz. */
-  async probe(): Promise<void> {
+  async probe(signal?: AbortSignal): Promise<void> {
     const obstacle = this.#options.obstacle();
     if (obstacle !== undefined) throw new SandboxUnavailableError(obstacle);
     const abort = new AbortController();
     try {
       const limit = this.#options.probeTimeoutMs ?? defaultProbeTimeoutMs;
-      await withDeadline(this.#options.probe(abort.signal), limit);
+      await withDeadline(this.#options.probe(abort.signal), limit, signal);
     } catch (cause) {
       const text = 'WebContainer comes from stackblitz.com, which cannot be reached from here.';
       throw unavailable(text, cause);
@@ -145,7 +152,9 @@ function withDeadline<T>(promise: Promise<T>, limitMs: number, signal?: AbortSig
       () => reject(new Error(`did not start within ${limitMs / 1_000} s`)),
       limitMs,
     );
-    signal?.addEventListener('abort', () => reject(new Error('cancelled')));
+    const cancel = () => reject(new Error('cancelled'));
+    if (signal?.aborted) cancel();
+    signal?.addEventListener('abort', cancel);
     promise.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }

@@ -1,6 +1,7 @@
 // Loaded before the kernel and each of its threads. Makes this Node lack what StackBlitz's is
 // reported to lack, or is not known to have. FOREIGN_NODE=no-transfer also refuses to transfer ports.
 const childProcess = require('node:child_process');
+const net = require('node:net');
 const threads = require('node:worker_threads');
 const zlib = require('node:zlib');
 
@@ -22,6 +23,18 @@ globalThis.TextDecoder = class extends TextDecoder {
     if (this.fatal && options?.stream) refuse('Streaming with `fatal`');
     return super.decode(bytes, options);
   }
+};
+
+// A container probes each port that opens, to find out whether it can show a preview.
+const { listen } = net.Server.prototype;
+net.Server.prototype.listen = function (...args) {
+  this.once('listening', () => {
+    const port = this.address()?.port;
+    if (port === undefined) return;
+    const probe = net.connect(port, '127.0.0.1').on('error', () => {});
+    probe.resume().unref().write('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n');
+  });
+  return listen.apply(this, args);
 };
 
 // A port neither keeps its thread alive nor emits `close`.

@@ -3,6 +3,7 @@
 import { Comlink } from '../../../../node_modules/@webcontainer/api/dist/vendor/index.js';
 
 const { expose, proxy } = Comlink;
+const isBlocked = document.currentScript?.dataset.mode === 'early-error';
 
 /** @returns {Promise<WebSocket>} */
 function open(/** @type {string} */ path) {
@@ -27,8 +28,12 @@ async function build() {
     fs: () => proxy({}),
     previewScript: () => undefined,
     runtimeInfo: () => ({}),
-    on: () => proxy(() => undefined),
-    loadFiles: (/** @type {Uint8Array} */ tree) => ask(container, tree),
+    on(/** @type {string} */ event, /** @type {(error: object) => void} */ listener) {
+      if (isBlocked && event === 'error') listener({ message: 'Third-party cookies are blocked' });
+      return proxy(() => undefined);
+    },
+    loadFiles: (/** @type {Uint8Array} */ tree) =>
+      isBlocked ? new Promise(() => {}) : ask(container, tree),
     async run({ command, args }, _stdout, _stderr, output) {
       const words = JSON.stringify([command, ...args]);
       const terminal = await open(`/process?${new URLSearchParams({ id, words })}`);

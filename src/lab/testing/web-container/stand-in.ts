@@ -11,10 +11,13 @@ import { type WebSocket, WebSocketServer } from 'ws';
 export interface StandIn {
   /** Run in a page before its scripts, this points `@webcontainer/api` to the stand-in. */
   readonly initScript: string;
+  /** Makes the running kernels lose a byte of each chunk of their output. */
+  damageOutput(): void;
   close(): void;
 }
 
-type Mode = 'strict' | 'no-transfer';
+/** With `early-error`, it reports an error after the boot and never mounts, as when cookies are blocked. */
+type Mode = 'strict' | 'no-transfer' | 'early-error';
 
 /** The form in which the package sends `mount`'s files. */
 type Tree =
@@ -24,25 +27,31 @@ type Tree =
 interface Container {
   readonly folder: string;
   readonly processes: ChildProcess[];
+  isDamaged?: boolean;
 }
 
 /**
  * Starts a stand-in for StackBlitz's service, on this machine's Node. Pages use it through the real `@webcontainer/api`.
  * As the package and its documents say, every process has a pseudoterminal (util-linux `script`), its input never ends,
- * and its output comes in chunks that are decoded alone. Only the stand-in's own frame may open its sockets.
+ * and its output comes in chunks that are split anywhere and decoded alone. As public reports say, it refuses a page away
+ * from localhost that has no API key. Only the stand-in's own frame may open its sockets.
  * `foreign-node.cjs` has the limits of its Node.
  */
 export async function startStandIn(mode: Mode = 'strict'): Promise<StandIn> {
   const entryPoints = [join(import.meta.dirname, 'service-frame.js')];
   const { outputFiles } = await build({ entryPoints, bundle: true, write: false });
-  const server = createServer((_, response) => {
-    response.writeHead(200, {
-      'content-type': 'text/html',
-      'cross-origin-embedder-policy': 'require-corp',
-      'cross-origin-resource-policy': 'cross-origin',
-    });
-    response.end(`<!doctype html><script>${outputFiles[0]!.text}</script>`);
-  });
+  const server = createServer(
+    ({ url = '', headers: { referer = 'http://localhost' } }, response) => {
+      const isLocal = ['localhost', '127.0.0.1'].includes(new URL(referer).hostname);
+      if (!isLocal && !url.includes('client_id=')) return void response.writeHead(404).end();
+      response.writeHead(200, {
+        'content-type': 'text/html',
+        'cross-origin-embedder-policy': 'require-corp',
+        'cross-origin-resource-policy': 'cross-origin',
+      });
+      response.end(`<!doctype html><script data-mode="${mode}">${outputFiles[0]!.text}</script>`);
+    },
+  );
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const containers = new Map<string, Container>();
@@ -59,6 +68,9 @@ export async function startStandIn(mode: Mode = 'strict'): Promise<StandIn> {
   });
   return {
     initScript: `globalThis.WEBCONTAINER_API_IFRAME_URL = '${origin}'`,
+    damageOutput() {
+      for (const container of containers.values()) container.isDamaged = true;
+    },
     close() {
       for (const container of containers.values()) tearDown(container);
       for (const socket of sockets.clients) socket.terminate();
@@ -92,12 +104,8 @@ function mount(tree: Tree, path: string): void {
   for (const [name, child] of Object.entries(tree.d)) mount(child, join(path, name));
 }
 
-function run(
-  socket: WebSocket,
-  { folder, processes }: Container,
-  words: readonly string[],
-  mode: Mode,
-): void {
+function run(socket: WebSocket, container: Container, words: readonly string[], mode: Mode): void {
+  const { folder, processes } = container;
   const line = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
   // What `npm test` tells its children would make the container's npm work on this project.
   const inherited = Object.entries(process.env).filter(
@@ -115,7 +123,12 @@ function run(
   const child = spawn('script', ['-qfec', `exec ${line}`, '/dev/null'], { cwd: folder, env });
   processes.push(child);
   child.stdin.on('error', () => undefined);
-  child.stdout.on('data', (chunk) => socket.send(chunk));
+  let chunks = 0;
+  child.stdout.on('data', (chunk: Buffer) => {
+    const at = (++chunks * 7_919) % chunk.length;
+    socket.send(chunk.subarray(0, at));
+    socket.send(chunk.subarray(container.isDamaged ? at + 1 : at));
+  });
   child.on('close', (code) => socket.close(1000, `${code ?? 137}`));
   socket.on('message', (text) => child.stdin.write(text));
 }

@@ -84,6 +84,11 @@ export const en = {
     'No WebContainer is available here, so the lab runs in this tab. All lessons work there too. ({reason})',
   labLost:
     'The machines have stopped: {reason} Reload the page to continue from the last saved state.',
+  labStopped: 'The machines have stopped.',
+  continueInTab: 'Continue in this tab',
+  containerStarting:
+    'A WebContainer is starting, which can take half a minute. You need it only to install packages from npm.',
+  runInTab: 'Run in this tab instead',
   webcontainerNotKept: 'Runs in a WebContainer. Your work is lost when you leave.',
   providerInTab: 'in this tab (works offline)',
   providerWebcontainer: 'in a WebContainer, with npm (online)',

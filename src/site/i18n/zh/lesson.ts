@@ -89,6 +89,10 @@ export const zh: LessonTexts = {
   providerFallback:
     '当前无法使用 WebContainer，实验已改在本标签页中运行，所有课程照常可做。（{reason}）',
   labLost: '实验机器已停止：{reason} 刷新页面即可从最近保存的状态继续。',
+  labStopped: '实验机器已停止。',
+  continueInTab: '在本标签页中继续',
+  containerStarting: '正在启动 WebContainer，可能需要半分钟。只有从 npm 安装软件包时才用得到它。',
+  runInTab: '改在本标签页中运行',
   webcontainerNotKept: '在 WebContainer 中运行，离开本页即结束。',
   providerInTab: '在本标签页中，离线也可用',
   providerWebcontainer: '在 WebContainer 中，可用 npm（需联网）',

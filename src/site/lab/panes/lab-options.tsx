@@ -1,3 +1,4 @@
+import { course } from 'virtual:brokerlab/course';
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -108,7 +109,7 @@ function RuntimeOptions({ app, text, close }: OptionsProps): VNode {
 async function containerProblem(): Promise<string | undefined> {
   try {
     const { webContainerProvider } = await import('../../../lab/runtime/web-container-provider.ts');
-    await webContainerProvider().probe();
+    await webContainerProvider(course.webContainerApiKey).probe();
     return undefined;
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
