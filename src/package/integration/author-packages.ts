@@ -50,6 +50,15 @@ export function requireOfAstro<Module>(project: string, name: string): Module {
   return createRequire(import.meta.url)(resolveOfAstro(project, name));
 }
 
+/** Loads the project's esbuild, or that of an Astro which still has one. Throws AuthorError. */
+export function requireEsbuild(project: string): typeof import('esbuild') {
+  const astro = findPackage('astro', project);
+  const folder =
+    findPackage('esbuild', project) ?? (astro && findPackage('esbuild', realpathSync(astro)));
+  if (!folder) throw new AuthorError('bundling packages needs esbuild. Run: npm install esbuild');
+  return createRequire(import.meta.url)(folder);
+}
+
 /** Follows a chain of dependencies from the project's Astro, and returns the entry file of the last one. */
 export function resolveOfAstro(project: string, ...chain: readonly string[]): string {
   const astro = join(realpathSync(requirePeer('astro', project)), 'package.json');

@@ -9,7 +9,7 @@ import {
   packagesPath,
 } from '../../../lab/runtime/node-modules.ts';
 import { AuthorError } from '../../../site/lessons/author-error.ts';
-import { findPackage, requireOfAstro } from '../author-packages.ts';
+import { findPackage, requireEsbuild } from '../author-packages.ts';
 import { browserTargets } from '../browser-targets.ts';
 
 const provided: ReadonlySet<string> = new Set([...builtinNames, ...labPackageNames]);
@@ -20,7 +20,7 @@ const provided: ReadonlySet<string> = new Set([...builtinNames, ...labPackageNam
  */
 export async function bundlePackages(names: readonly string[], project: string): Promise<string> {
   for (const name of names) requireInstalled(name, project);
-  const { build } = requireOfAstro<typeof import('esbuild')>(project, 'esbuild');
+  const { build } = requireEsbuild(project);
   const loaders = names.map((name) => `'${name}': () => require('${name}')`);
   const { outputFiles } = await build({
     stdin: { contents: `module.exports = { ${loaders.join()} };`, resolveDir: project },
