@@ -4,5 +4,5 @@ import brokerlab from 'brokerlab/astro';
 export default defineConfig({
   // The path below which the site is served, such as /course/.
   base: process.env.BASE_PATH || '/',
-  integrations: [brokerlab({ title: 'My Kafka course', languages: ['en'], failsOnBrokenLinks: true })],
+  integrations: [brokerlab({ title: 'My Kafka course', languages: ['en'], failsOnBrokenLinks: true, failsOnCheckMistakes: true })],
 });

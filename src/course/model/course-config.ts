@@ -33,6 +33,8 @@ export interface CourseOptions {
   readonly editUrl?: string;
   /** Whether a broken link in a lesson fails the build. Default: false, which prints a warning. */
   readonly failsOnBrokenLinks?: boolean;
+  /** Whether a finding of `checks.ts` that a text lacks fails the build. Default: false, which prints a warning. */
+  readonly failsOnCheckMistakes?: boolean;
   /**
    * Whether the site gets the isolation headers. A WebContainer needs them, but they can block videos and pictures from
    * other hosts. Default: true, except in a Starlight site whose `runtime` is `in-tab`.

@@ -58,6 +58,7 @@ const optionsSchema = z.strictObject({
     .regex(/^https?:\/\//, 'expected a URL that begins with https://')
     .default(''),
   failsOnBrokenLinks: z.boolean().default(false),
+  failsOnCheckMistakes: z.boolean().default(false),
   isIsolated: z.boolean().nullable().default(null),
   webContainerApiKey: z.string().default(''),
 });

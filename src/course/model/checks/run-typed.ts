@@ -42,7 +42,12 @@ async function judge(check: TypedCheck, lab: Lab, reader: LabReader): Promise<Ve
   const exported = (await reader.loadChecks())[check.code];
   if (typeof exported !== 'function')
     throw new Error(`checks.ts exports no function ${check.code}`);
-  return await (exported as CheckFunction<unknown>)(lab, check.with);
+  const verdict: unknown = await (exported as CheckFunction<unknown>)(lab, check.with);
+  if (typeof verdict === 'object' && verdict !== null && 'outcome' in verdict)
+    return verdict as Verdict;
+  throw new Error(
+    `${check.code} in checks.ts must return pass(), fail() or wait(), but returned ${JSON.stringify(verdict)}`,
+  );
 }
 
 function sentenceOf(

@@ -1,0 +1,34 @@
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { projectRoot } from '../../testing/project-root.ts';
+import { checkMistakes, findingsIn } from './check-mistakes.ts';
+import { readCourseOptions } from './course-options.ts';
+
+const course = readCourseOptions({ title: 'A course', languages: ['en', 'zh'] });
+
+test('only whole names in the place of a finding count', () => {
+  const source = `// fail('comment')
+    if (a) return fail('one', { value: 'no' });
+    other.wait('no'); wait(kind === 'no' ? a : b); pass('foundRecord');
+    return passIf(has(list, 'no'),
+      'two');`;
+  expect(findingsIn(source)).toEqual([
+    { name: 'one', line: 2 },
+    { name: 'two', line: 5 },
+  ]);
+});
+
+test('a finding that the front matter lacks is named with its line', () => {
+  const project = mkdtempSync(join(tmpdir(), 'course-'));
+  onTestFinished(() => rmSync(project, { recursive: true }));
+  cpSync(join(projectRoot, 'sandboxes/starter-course'), project, { recursive: true });
+  const path = 'lessons/01-basics/01-first-topic/checks.ts';
+  writeFileSync(join(project, path), "\nexport const shaped = () => fail('too-many');");
+  expect(checkMistakes(project, course)).toEqual([`${path}:2: en.mdx has no findings.too-many`]);
+});
+
+test('our lessons have all their findings', () => {
+  expect(checkMistakes(projectRoot, course)).toEqual([]);
+});
