@@ -1,10 +1,12 @@
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { projectRoot } from '../../testing/project-root.ts';
 import { checkMistakes, findingsIn } from './check-mistakes.ts';
 import { readCourseOptions } from './course-options.ts';
+import { lessonWarnings } from './lesson-warnings.ts';
+import { watchLessons } from './watch-lessons.ts';
 
 const course = readCourseOptions({ title: 'A course', languages: ['en', 'zh'] });
 
@@ -20,15 +22,22 @@ test('only whole names in the place of a finding count', () => {
   ]);
 });
 
-test('a finding that the front matter lacks is named with its line', () => {
+test('a missing finding and a doubtful file are named with their lines', async () => {
   const project = mkdtempSync(join(tmpdir(), 'course-'));
   onTestFinished(() => rmSync(project, { recursive: true }));
   cpSync(join(projectRoot, 'sandboxes/starter-course'), project, { recursive: true });
   const path = 'lessons/01-basics/01-first-topic/checks.ts';
   writeFileSync(join(project, path), "\nexport const shaped = () => fail('too-many');");
   expect(checkMistakes(project, course)).toEqual([`${path}:2: en.mdx has no findings.too-many`]);
+  const text = 'lessons/01-basics/01-first-topic/en.mdx';
+  appendFileSync(join(project, text), '\n<File path="/home/learner/ordres.txt" />\n');
+  expect((await lessonWarnings(project, course)).at(-1)).toMatch(
+    /en\.mdx:\d+: <File> opens .*ordres/,
+  );
+  const strict = watchLessons({ root: project, course: { ...course, failsOnCheckMistakes: true } });
+  await expect(strict.buildStart()).rejects.toThrow('findings.too-many');
 });
 
-test('our lessons have all their findings', () => {
-  expect(checkMistakes(projectRoot, course)).toEqual([]);
+test('our lessons give no warning', async () => {
+  expect(await lessonWarnings(projectRoot, course)).toEqual([]);
 });

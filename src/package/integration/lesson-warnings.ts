@@ -1,4 +1,7 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { CourseConfig } from '../../course/model/course-config.ts';
+import type { LessonSource } from '../../site/lessons/lesson-page.ts';
 import { readFiles } from '../../site/lessons/read-files.ts';
 import { readLab } from '../../site/lessons/read-lab.ts';
 import { checkMistakes } from './check-mistakes.ts';
@@ -17,6 +20,7 @@ export async function lessonWarnings(
     }
     const { lab } = readLab(source);
     const layers = Object.values(await readFiles(source, lab));
+    warnings.push(...doubtfulFiles(source, (path) => layers.some((files) => path in files)));
     for (const path of lab.editorFiles.filter((each) => each.startsWith('/home/'))) {
       if (layers.some((files) => path in files)) continue;
       warnings.push(
@@ -25,4 +29,25 @@ export async function lessonWarnings(
     }
   }
   return warnings;
+}
+
+/** Finds each `<File>` in a home directory that the lesson does not provide, and whose name nothing else mentions. */
+function doubtfulFiles(
+  { root, id, texts }: LessonSource,
+  isProvided: (path: string) => boolean,
+): readonly string[] {
+  const read = (name: string) => readFileSync(join(root, 'lessons', id, name), 'utf8');
+  const tag = /<File\s[^>]*?path="(\/home\/[^"]*)"/g;
+  const names = Object.keys(texts).map((lang) => `${lang}.mdx`);
+  return names
+    .filter((name) => existsSync(join(root, 'lessons', id, name)))
+    .flatMap((name) => {
+      const text = read(name);
+      const rest = text.replace(tag, '') + read('lab.yaml');
+      return [...text.matchAll(tag)].flatMap(({ 1: path = '', index }) => {
+        if (isProvided(path) || rest.includes(path.slice(path.lastIndexOf('/') + 1))) return [];
+        const line = text.slice(0, index).split('\n').length;
+        return `lessons/${id}/${name}:${line}: <File> opens ${path}, which the lesson neither provides nor mentions.`;
+      });
+    });
 }
