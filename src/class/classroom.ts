@@ -17,6 +17,7 @@ import {
 import { rejectionOf } from './messages/rejected-error.ts';
 import { Admission } from './people/admission.ts';
 import { isSameCode } from './people/join-code.ts';
+import { blobsOf } from './people/learners.ts';
 import { type Connection, type Peer, policyViolation, send } from './people/members.ts';
 import { RateLimit } from './people/rate-limit.ts';
 import { dismiss } from './people/removal.ts';
@@ -120,6 +121,16 @@ export class Classroom {
     return this.#class.inTurn(() => launch(this.#class, given));
   }
 
+  /** Adds a learner from another class of this server. Rejects with RejectedError. */
+  async moveIn(text: string): Promise<void> {
+    await fromOwner(this.#class, { type: 'move-in', text });
+  }
+
+  /** The ids of all stored files that belong to a learner. */
+  get blobIds(): readonly string[] {
+    return [...this.#class.state.learners.all].flatMap(blobsOf).map(({ id }) => id);
+  }
+
   /** The token in the instructors' current link. */
   get linkToken(): string {
     return this.#class.views.linkToken;
@@ -171,6 +182,15 @@ export class Classroom {
       connection.peer.close(policyViolation, 'too many messages');
       return;
     }
+    if (hasType(whole, 'ping')) {
+      send(connection, { type: 'pong', nowMs: this.#class.ports.clock.nowMs() });
+      return;
+    }
+    // Work that arrived during a move would be left behind. It stays in the browser unless the move is refused.
+    const { member } = connection;
+    const move = 'id' in member ? this.#class.moves.get(member.id) : undefined;
+    if (move !== undefined) await move;
+    if (connection.member !== member) return;
     if (!(await this.#accept(connection, whole))) {
       connection.peer.close(policyViolation, 'unexpected message');
     }

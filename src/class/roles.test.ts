@@ -93,6 +93,8 @@ const fromInstructors: readonly Sample<(typeof instructorTypes)[number]>[] = [
   { type: 'back-up' },
   { type: 'extend', ...work, dueAtMs: null },
   { type: 'time-zone', name: 'UTC' },
+  { type: 'accept-times', ...work, isAccepted: true },
+  { type: 'swap-work', learner, other: 'another' },
 ];
 const fromOwner: readonly OwnerMessage[] = [
   { type: 'add-class' },
@@ -102,12 +104,14 @@ const fromOwner: readonly OwnerMessage[] = [
   { type: 'platforms', platforms: [] },
   { type: 'copy-assignment', assignment },
   { type: 'restore-backup', text: '' },
+  { type: 'move', learner, to: 1 },
   { type: 'move-out', learner },
   { type: 'move-in', text: '' },
 ];
 const learnerRequests: readonly LearnerRequest[] = [
   { type: 'save-files', lesson, base: null, files: {} },
   { type: 'read-files', lesson },
+  { type: 'list-versions', lesson },
   { type: 'hand-in', assignment: 'a', files: {} },
   { type: 'withdraw', assignment: 'a', handIn: 'b' },
 ];

@@ -6,8 +6,11 @@ import {
   assignmentSchema,
   blobSchema,
   lessonIdSchema,
+  markerSchema,
   marksChoiceSchema,
   submissionSchema,
+  submittedVersionSchema,
+  translationsSchema,
 } from '../work/work-schemas.ts';
 
 const learner = z.string();
@@ -30,6 +33,18 @@ const hintSchema = z.strictObject({
   isAccepted: z.boolean().nullable(),
 });
 
+/** A time in which no server ran the class. */
+const outageSchema = z.strictObject({ fromMs: atMs, toMs: atMs });
+
+/** When a browser says that a step passed, if its result arrived later. */
+const earlySchema = z.strictObject({
+  doneAtMs: atMs,
+  /** The earliest such time that an outage explains. */
+  inOutageAtMs: atMs.optional(),
+});
+
+const fileVersionSchema = z.strictObject({ blob: blobSchema, replacedAtMs: atMs });
+
 /** Everything that the class knows about a learner. */
 export const learnerSchema = z.strictObject({
   id: z.string(),
@@ -40,6 +55,8 @@ export const learnerSchema = z.strictObject({
   deviceHashes: z.array(z.string()).default([]),
   /** How often the personal code was reset. */
   codeEpoch: z.number().default(0),
+  /** The id from which the personal code is derived, if it is not the learner's. */
+  codeId: z.string().optional(),
   /** The personal code from a backup, without a class. It counts until the next reset. */
   restoredCode: z.string().optional(),
   number: z.string().default(''),
@@ -59,13 +76,20 @@ export const learnerSchema = z.strictObject({
   passed: z.array(z.string()),
   /** When each step first passed. Earlier releases did not record it. */
   passedAtMs: z.record(z.string(), atMs).default({}),
+  early: z.record(z.string(), earlySchema).optional(),
   /** The edited files, by lesson. */
   saved: z.record(lessonIdSchema, blobSchema).default({}),
+  /** The versions that `saved` has replaced, oldest first. */
+  earlierFiles: z.record(lessonIdSchema, z.array(fileVersionSchema)).optional(),
   submissions: z.record(assignmentIdSchema, submissionSchema).default({}),
   verified: z.array(z.string()).default([]),
   helped: z.array(z.string()).default([]),
   /** When Show me first ran for each of `helped`. Earlier releases did not record it. */
   helpedAtMs: z.record(z.string(), atMs).optional(),
+  /** When Show me last ran again for one of `helped`, before the learner had redone it. */
+  helpedAgainAtMs: z.record(z.string(), atMs).optional(),
+  /** The first pass without Show me of each of `helped`. */
+  redone: z.record(z.string(), z.strictObject({ atMs, early: earlySchema.optional() })).optional(),
   /** The steps that a merge in release f787ccfa had wrongly counted as helped. */
   wronglyHelped: z.array(z.string()).optional(),
   failure: z
@@ -116,6 +140,9 @@ export const classEventSchema = z.discriminatedUnion('type', [
     found: z.string(),
     expected: z.string().optional(),
     id: z.string().optional(),
+    early: earlySchema.optional(),
+    /** A step that Show me had solved has passed without it. */
+    isRedone: z.literal(true).optional(),
     atMs,
   }),
   /** The server has found the step's result in the class's cluster. */
@@ -158,14 +185,53 @@ export const classEventSchema = z.discriminatedUnion('type', [
     learner,
     from: learner,
     mergedAtMs: atMs.optional(),
+    /** Until release 0.4.0, the files that lost were deleted with the duplicate. */
+    retainsVersions: z.literal(true).optional(),
   }),
-  /** Adds the work from another class to a learner whom this class already has. */
-  z.strictObject({ type: z.literal('moved-in'), learner, state: learnerSchema }),
+  /** Adds the work from another class to a learner whom this class already has. Release 0.4.0 wrote no time. */
+  z.strictObject({
+    type: z.literal('moved-in'),
+    learner,
+    state: learnerSchema,
+    movedAtMs: atMs.optional(),
+  }),
+  /** Two learners have worked under each other's name. */
+  z.strictObject({ type: z.literal('swapped'), learner, other: learner }),
   z.strictObject({ type: z.literal('signed-in'), learner, tokenHash: z.string(), atMs }),
   z.strictObject({ type: z.literal('signed-out'), learner, tokenHash: z.string() }),
   z.strictObject({ type: z.literal('code-reset'), learner }),
-  z.strictObject({ type: z.literal('helped'), learner, place: z.string(), atMs: atMs.optional() }),
-  z.strictObject({ type: z.literal('saved'), learner, lesson: z.string(), blob: blobSchema, atMs }),
+  z.strictObject({
+    type: z.literal('helped'),
+    learner,
+    place: z.string(),
+    atMs: atMs.optional(),
+    inOutageAtMs: atMs.optional(),
+  }),
+  /** `dropped` names the earlier versions that exceed the limits. Without it, the replaced version was deleted. */
+  z.strictObject({
+    type: z.literal('saved'),
+    learner,
+    lesson: z.string(),
+    blob: blobSchema,
+    dropped: z.array(z.string()).optional(),
+    atMs,
+  }),
+  z.strictObject({
+    type: z.literal('version-submitted'),
+    learner,
+    assignment: z.string(),
+    version: submittedVersionSchema,
+    dropped: z.array(z.string()),
+  }),
+  z.strictObject({
+    type: z.literal('marked'),
+    learner,
+    assignment: z.string(),
+    points: z.number().nullable(),
+    comment: z.string(),
+    marker: markerSchema,
+  }),
+  /** Sets fields of a submission. Until release 0.4.0, it also replaced files and marks. */
   z.strictObject({
     type: z.literal('submitted'),
     learner,
@@ -178,9 +244,16 @@ export const classEventSchema = z.discriminatedUnion('type', [
     learner,
     assignment: z.string(),
     results: z.array(
-      z.strictObject({ place: z.string(), passed: z.boolean().nullable(), found: z.string() }),
+      z.strictObject({
+        place: z.string(),
+        passed: z.boolean().nullable(),
+        found: z.string(),
+        foundIn: translationsSchema.optional(),
+      }),
     ),
     superseded: z.array(z.string()),
+    /** The time of the submission that was run. Release 0.4.0 wrote none. */
+    submittedAtMs: atMs.optional(),
   }),
   z.strictObject({ type: z.literal('withdrawn'), learner, assignment: z.string(), atMs }),
   /** The results in a submission file, which was saved at `savedAtMs`. */
@@ -197,7 +270,11 @@ export const classEventSchema = z.discriminatedUnion('type', [
     type: z.literal('assigned'),
     assignment: assignmentSchema,
     marks: marksChoiceSchema.optional(),
+    /** See `ClassState.published`. */
+    publishedAtMs: atMs.optional(),
   }),
+  /** The server ran the class at this time. `outages` are those that have ended since it last said so. */
+  z.strictObject({ type: z.literal('running'), atMs, outages: z.array(outageSchema).optional() }),
   z.strictObject({ type: z.literal('zoned'), zone: zoneSchema }),
   z.strictObject({ type: z.literal('unassigned'), assignment: z.string() }),
   z.strictObject({ type: z.literal('launched'), learner, platformUser: z.string() }),
@@ -219,6 +296,9 @@ export const classEventSchema = z.discriminatedUnion('type', [
 
 export type ClassEvent = z.infer<typeof classEventSchema>;
 export type LearnerState = z.infer<typeof learnerSchema>;
+export type Early = z.infer<typeof earlySchema>;
+export type FileVersion = z.infer<typeof fileVersionSchema>;
+export type Outage = z.infer<typeof outageSchema>;
 export type Zone = z.infer<typeof zoneSchema>;
 export type Poll = z.infer<typeof pollSchema>;
 

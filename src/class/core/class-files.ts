@@ -13,12 +13,15 @@ export class ClassFiles {
     this.#class = klass;
   }
 
-  /** Deletes these files unless a learner still has them. After a merge, two learners have the same. */
-  async dropUnused(blobs: readonly StoredBlob[]): Promise<void> {
+  /**
+   * Deletes these files unless a learner still has them. After a merge, two learners have the same. `among` narrows the
+   * search to where they can be.
+   */
+  async dropUnused(blobs: readonly StoredBlob[], among = blobsOf): Promise<void> {
     if (blobs.length === 0) return;
     const unused = new Map(blobs.map((blob) => [blob.id, blob]));
     for (const learner of this.#class.state.learners.all) {
-      for (const { id } of blobsOf(learner)) unused.delete(id);
+      for (const { id } of among(learner)) unused.delete(id);
     }
     await Promise.all(Array.from(unused.values(), (blob) => this.#class.ports.blobs.delete(blob)));
   }

@@ -8,6 +8,8 @@ export class ClassNews {
   onGrades: (learner: string) => void = () => undefined;
   readonly #class: ClassParts;
   readonly #views: ClassViews;
+  /** The ids of the assignments that learners were last sent. */
+  #openIds = '';
 
   constructor(klass: ClassParts, views: ClassViews) {
     this.#class = klass;
@@ -28,6 +30,30 @@ export class ClassNews {
     this.#class.members.tell('owner', { type: 'owning', summary: this.#views.summary });
   }
 
+  /** Sends the assignments, and all grades, which depend on them. */
+  assignments(): void {
+    const { members, state } = this.#class;
+    const assignments = this.#views.openAssignments;
+    this.#openIds = assignments.map(({ id }) => id).join();
+    members.tell('learner', { type: 'assignments', assignments });
+    this.learners();
+    this.room();
+    for (const { id } of state.learners.present) this.grades(id);
+  }
+
+  /** Sends the assignments if the opening time of one has come. */
+  newlyOpened(): void {
+    if (this.#views.openAssignments.map(({ id }) => id).join() !== this.#openIds)
+      this.assignments();
+  }
+
+  /** One message, because one for each learner could overflow an instructor's connection. */
+  learners(): void {
+    const { members } = this.#class;
+    if ([...members.with('instructor')].length === 0) return;
+    members.tell('instructor', { type: 'learners', learners: this.#views.learners() });
+  }
+
   board(): void {
     this.#class.members.tell('learner', { type: 'board', board: this.#views.board(false) });
     this.counts();
@@ -46,8 +72,9 @@ export class ClassNews {
     if (learner?.isWaiting !== false || this.#class.state.assignments.size === 0) return;
     this.onGrades(id);
     if (!this.#class.members.isOnline(id)) return;
+    const open = this.#views.openAssignments;
     const grades = this.#views.gradesOf(learner).flatMap((grade) => {
-      const assignment = this.#class.state.assignments.get(grade.assignment);
+      const assignment = open.find((each) => each.id === grade.assignment);
       return assignment ? forLearner(grade, assignment) : [];
     });
     this.#class.members.tellLearner(id, { type: 'grades', grades });

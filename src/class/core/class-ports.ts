@@ -46,6 +46,8 @@ export interface ClassHost {
   readonly classCount: number;
   /** Adds a class and returns its number. Rejects with RejectedError. */
   addClass(): Promise<number>;
+  /** Adds a learner to another class, whichever server leads it. Rejects with RejectedError. */
+  moveIn(classNumber: number, backup: string): Promise<void>;
   /** Gives a grade to a learning platform. Rejects with an Error that says why it did not arrive. */
   sendScore(link: GradeLink, score: Score): Promise<void>;
 }

@@ -33,7 +33,8 @@ export function progressIn(
     );
     return {
       step,
-      here: learners.filter((each) => each.lesson === id && each.step === step).length,
+      here: learners.filter((each) => each.isOnline && each.lesson === id && each.step === step)
+        .length,
       passed: learners.filter(({ passed }) => passed.includes(stepKey)).length,
       failed: failures.length,
       found: mostFrequent(failures.map(({ found }) => found)),

@@ -3,7 +3,7 @@ import type { PollView } from '../messages/server-messages.ts';
 import { Learners } from '../people/learners.ts';
 import type { Platform } from '../platforms/platform-schemas.ts';
 import type { Assignment, Submission } from '../work/work-schemas.ts';
-import type { ClassEvent, Poll, Zone } from './class-event.ts';
+import type { ClassEvent, Outage, Poll, Zone } from './class-event.ts';
 
 type OwnEventType =
   | 'learner'
@@ -14,12 +14,25 @@ type OwnEventType =
   | 'link-reset'
   | 'assigned'
   | 'unassigned'
+  | 'running'
   | 'platforms';
+
+/** Enough for a laptop that sleeps several times on each day of a term. */
+const outagesMax = 1_000;
 
 /** The state of a class, computed from its events. Only `replay` changes it. */
 export class ClassState {
   readonly learners = new Learners();
   readonly assignments = new Map<string, Assignment>();
+  /**
+   * When each assignment was last saved before learners could see it. Those from release 0.4.0 and before have no
+   * entry, and are graded by the rules under which they were set.
+   */
+  readonly published = new Map<string, number>();
+  /** When a server last recorded that it ran the class. */
+  runningAtMs: number | undefined;
+  /** Oldest first. */
+  outages: readonly Outage[] = [];
   /** The assignments that somebody has launched from a learning platform. */
   readonly launched = new Set<string>();
   zone: Zone | undefined;
@@ -58,7 +71,11 @@ export class ClassState {
         return;
       case 'unassigned':
         this.assignments.delete(event.assignment);
+        this.published.delete(event.assignment);
         this.learners.forgetAssignment(event.assignment);
+        return;
+      case 'running':
+        this.#noteRunning(event);
         return;
       case 'platforms':
         this.platforms = event.platforms;
@@ -80,12 +97,22 @@ export class ClassState {
   #assign({
     assignment,
     marks = 'keep',
+    publishedAtMs,
   }: Extract<ClassEvent, { readonly type: 'assigned' }>): void {
     const { id, points } = assignment;
     const before = this.assignments.get(id)?.points ?? points;
     if (before !== points) this.learners.changeMarks(id, marks, points / before);
     this.learners.adoptTransferredWork(assignment);
     this.assignments.set(id, assignment);
+    if (publishedAtMs !== undefined) this.published.set(id, publishedAtMs);
+  }
+
+  #noteRunning({ atMs, outages }: Extract<ClassEvent, { readonly type: 'running' }>): void {
+    this.runningAtMs = atMs;
+    if (outages === undefined) return;
+    // A crash during a rewrite of the log leaves each outage in it twice.
+    const byEnd = new Map([...this.outages, ...outages].map((each) => [each.toMs, each]));
+    this.outages = [...byEnd.values()].slice(-outagesMax);
   }
 
   #noteLaunch(assignment: string, { activities, link }: Submission): void {
@@ -155,7 +182,10 @@ export class ClassState {
     yield { type: 'led', lead: this.lead };
     if (this.poll !== null) yield { type: 'polled', poll: this.poll };
     yield { type: 'timed', endsAtMs: this.timerEndsAtMs };
-    for (const assignment of this.assignments.values()) yield { type: 'assigned', assignment };
+    if (this.runningAtMs !== undefined)
+      yield { type: 'running', atMs: this.runningAtMs, outages: [...this.outages] };
+    for (const [id, assignment] of this.assignments)
+      yield { type: 'assigned', assignment, publishedAtMs: this.published.get(id) };
     for (const state of this.learners.all) yield { type: 'learner', state };
   }
 }

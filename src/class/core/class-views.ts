@@ -1,5 +1,6 @@
 import type { Grade } from '../grades/grade.ts';
 import { gradesOf } from '../grades/grade-rules.ts';
+import { isOpen } from '../grades/grade-words.ts';
 import type {
   BoardView,
   ClassOverview,
@@ -43,6 +44,7 @@ export class ClassViews {
       title,
       isArchived,
       learnerCount: learners.present.length,
+      isEmpty: title === '' && learners.size + this.#class.state.assignments.size === 0,
       platforms: this.#class.state.platforms,
       linkToken: this.linkToken,
     };
@@ -92,6 +94,12 @@ export class ClassViews {
     };
   }
 
+  /** The assignments that learners see. */
+  get openAssignments(): readonly Assignment[] {
+    const nowMs = this.#class.ports.clock.nowMs();
+    return [...this.#class.state.assignments.values()].filter((each) => isOpen(each, nowMs));
+  }
+
   /** Returns what the class sees. Learners see votes only when the poll has ended. */
   board(hasCounts: boolean): BoardView {
     const { announcement, lead, timerEndsAtMs, learners } = this.#class.state;
@@ -113,7 +121,8 @@ export class ClassViews {
     const { tokenHash, deviceHashes, codeEpoch, userStem, isRemoved, checkIds, vote, ...rest } =
       learner;
     const { restoredCode, passedAtMs, saved, submissions, platformUser, ...results } = rest;
-    const { helpedAtMs, wronglyHelped, isMoved, ...shown } = results;
+    const { helpedAtMs, wronglyHelped, isMoved, ...more } = results;
+    const { codeId, early, earlierFiles, helpedAgainAtMs, redone, ...shown } = more;
     const transferred = originsOf(learner).map((assignment) => ({
       assignment,
       points: this.#pointsIn(assignment, learner),
@@ -131,7 +140,14 @@ export class ClassViews {
 
   #pointsIn(assignment: Assignment, learner: LearnerState): number {
     const { zone, launched } = this.#class.state;
-    const graded = { assignments: new Map([[assignment.id, assignment]]), zone, launched };
+    const atMs = learner.submissions[assignment.id]?.originPublishedAtMs;
+    const published = new Map(atMs === undefined ? [] : [[assignment.id, atMs]]);
+    const graded = {
+      assignments: new Map([[assignment.id, assignment]]),
+      published,
+      zone,
+      launched,
+    };
     return gradesOf(learner, graded, this.#class.options.formerSteps)[0]?.points ?? 0;
   }
 

@@ -1,18 +1,12 @@
 import type { InstructorMessage } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
-import { enrol, merge, rename } from '../people/enrolment.ts';
+import { enrol, merge, rename, swapWork } from '../people/enrolment.ts';
 import { type Connection, send } from '../people/members.ts';
 import { dismiss, remove, resetCode, restore } from '../people/removal.ts';
-import {
-  assign,
-  importHomework,
-  judge,
-  readSubmission,
-  setTimeZone,
-  storeRecheck,
-  unassign,
-} from '../work/assignments.ts';
+import { assign, setTimeZone, unassign } from '../work/assignments.ts';
 import { backUp } from '../work/backup.ts';
+import { acceptTimes, extend, mark, storeRecheck } from '../work/marking.ts';
+import { importHomework, readSubmission } from '../work/submissions.ts';
 import type { ClassEvent } from './class-event.ts';
 import type { HostedClass } from './hosted-class.ts';
 
@@ -171,6 +165,11 @@ async function control(
     case 'broker':
       await klass.ports.cluster.setBroker(message).catch(clusterFailed);
       return klass.tell.room();
+    case 'grade': {
+      const { member } = connection;
+      const isAssistant = member.role === 'instructor' && member.isAssistant;
+      return await klass.inTurn(() => mark(klass, message, isAssistant));
+    }
     default:
       return await handleWork(klass, message);
   }
@@ -184,9 +183,10 @@ async function handleWork(klass: HostedClass, message: InstructorMessage): Promi
       return await klass.inTurn(() => setTimeZone(klass, message.name));
     case 'unassign':
       return await klass.inTurn(() => unassign(klass, message.assignment));
-    case 'grade':
     case 'extend':
-      return await klass.inTurn(() => judge(klass, message));
+      return await klass.inTurn(() => extend(klass, message));
+    case 'accept-times':
+      return await klass.inTurn(() => acceptTimes(klass, message));
     case 'recheck':
       return await klass.inTurn(() => storeRecheck(klass, message));
     case 'read-hand-in':
@@ -218,6 +218,8 @@ async function changePeople(klass: HostedClass, message: InstructorMessage): Pro
       return await rename(klass, message.learner, message.person);
     case 'merge':
       return await merge(klass, message.learner, message.into);
+    case 'swap-work':
+      return await swapWork(klass, message.learner, message.other);
     default:
   }
 }

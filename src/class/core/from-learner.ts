@@ -2,8 +2,9 @@ import type { LearnerMessage, LearnerRequest } from '../messages/client-messages
 import { type Connection, send } from '../people/members.ts';
 import { dismiss, remove, unseat } from '../people/removal.ts';
 import { hashOf } from '../people/secrets.ts';
-import { submit, withdraw } from '../work/assignments.ts';
-import { readFiles, saveFiles } from '../work/saved-files.ts';
+import { listVersions, readFiles, saveFiles } from '../work/saved-files.ts';
+import { submit, withdraw } from '../work/submissions.ts';
+import type { ClassEvent } from './class-event.ts';
 import type { HostedClass } from './hosted-class.ts';
 
 /** Does what a learner's browser asks for. */
@@ -18,7 +19,7 @@ export async function fromLearner(
       await klass.record({ ...message, type: 'moved', learner, atMs });
       return klass.tell.about(learner);
     case 'checked':
-      await klass.record({ ...message, learner, atMs });
+      await klass.record(checkedEvent(klass, learner, message));
       confirmStored(connection, message.id);
       klass.tell.about(learner);
       if (message.passed) await klass.cluster.verify(learner, `${message.lesson}#${message.step}`);
@@ -51,12 +52,7 @@ export async function fromLearner(
         learner,
       );
     case 'show-me':
-      await klass.record({
-        type: 'helped',
-        learner,
-        place: `${message.lesson}#${message.step}`,
-        atMs,
-      });
+      await klass.record(helpedEvent(klass, learner, message));
       confirmStored(connection, message.id);
       return klass.tell.about(learner);
     case 'sign-out':
@@ -78,16 +74,38 @@ export async function learnerRequest(
     case 'save-files':
       return await saveFiles(klass, learner, request);
     case 'read-files':
-      klass.files.spend(
-        learner,
-        (klass.state.learners.get(learner)?.saved[request.lesson]?.bytes ?? 0) / 4,
-      );
-      return await readFiles(klass, learner, request.lesson);
+      return await readFiles(klass, learner, request);
+    case 'list-versions':
+      return listVersions(klass, learner, request.lesson);
     case 'hand-in':
       return await submit(klass, learner, request);
     case 'withdraw':
       return await klass.inTurn(() => withdraw(klass, learner, request));
   }
+}
+
+function helpedEvent(
+  klass: HostedClass,
+  learner: string,
+  { lesson, step, stamp }: LearnerMessage & { readonly type: 'show-me' },
+): ClassEvent {
+  const { inOutageAtMs } = klass.uptime.earlyOf(stamp) ?? {};
+  const atMs = klass.ports.clock.nowMs();
+  return { type: 'helped', learner, place: `${lesson}#${step}`, atMs, inOutageAtMs };
+}
+
+function checkedEvent(
+  klass: HostedClass,
+  learner: string,
+  { stamp, isAided, ...check }: LearnerMessage & { readonly type: 'checked' },
+): ClassEvent {
+  const event = { ...check, learner, atMs: klass.ports.clock.nowMs() };
+  if (!check.passed) return event;
+  const stepKey = `${check.lesson}#${check.step}`;
+  const { passed = [], helped = [] } = klass.state.learners.get(learner) ?? {};
+  const isRedone = helped.includes(stepKey) && !(isAided ?? !passed.includes(stepKey));
+  const early = klass.uptime.earlyOf(stamp);
+  return { ...event, ...(early && { early }), ...(isRedone && { isRedone }) };
 }
 
 async function vote(

@@ -2,7 +2,7 @@ import type { OwnerMessage } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import { visibleText } from '../people/display-name.ts';
 import { send } from '../people/members.ts';
-import { moveIn, moveOut } from '../people/moving.ts';
+import { move, moveIn, moveOut } from '../people/moving.ts';
 import { unseat } from '../people/removal.ts';
 import { assign } from '../work/assignments.ts';
 import { restoreBackup } from '../work/backup.ts';
@@ -11,12 +11,18 @@ import type { HostedClass } from './hosted-class.ts';
 
 /** Does what the server's owner asks for, and returns the result. Rejects with RejectedError. */
 export async function fromOwner(klass: HostedClass, message: OwnerMessage): Promise<unknown> {
-  const result = await klass.inTurn(() => manage(klass, message));
+  const result = await (message.type === 'move'
+    ? move(klass, message)
+    : klass.inTurn(() => manage(klass, message)));
+  klass.uptime.resume();
   klass.tell.room();
   return result;
 }
 
-async function manage(klass: HostedClass, message: OwnerMessage): Promise<unknown> {
+async function manage(
+  klass: HostedClass,
+  message: Exclude<OwnerMessage, { readonly type: 'move' }>,
+): Promise<unknown> {
   switch (message.type) {
     case 'add-class':
       return await klass.ports.host.addClass();

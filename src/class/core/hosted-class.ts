@@ -13,6 +13,7 @@ import { ClassViews } from './class-views.ts';
 import { ClusterControl } from './cluster-control.ts';
 import { Journal } from './journal.ts';
 import { Screens } from './screens.ts';
+import { Uptime } from './uptime.ts';
 
 /** A class: its state, its connections, and the order in which it changes. */
 export class HostedClass implements ClassParts {
@@ -24,6 +25,9 @@ export class HostedClass implements ClassParts {
   readonly codes: PersonalCodes;
   readonly journal: Journal;
   readonly cluster: ClusterControl;
+  readonly uptime: Uptime;
+  /** The moves that are under way, by learner. They never reject. */
+  readonly moves = new Map<string, Promise<unknown>>();
   readonly files: ClassFiles = new ClassFiles(this);
   readonly views: ClassViews = new ClassViews(this);
   readonly tell: ClassNews = new ClassNews(this, this.views);
@@ -36,6 +40,7 @@ export class HostedClass implements ClassParts {
     this.screens = new Screens(ports.clock, this.members);
     this.journal = new Journal(ports, this.state);
     this.cluster = new ClusterControl(this, this.journal, this.tell);
+    this.uptime = new Uptime(this, this.journal, () => this.tell.newlyOpened());
   }
 
   /** Reads the event log. Forgets learners who were last active before `oldestMs`. */
@@ -51,6 +56,8 @@ export class HostedClass implements ClassParts {
     const { code } = this.state;
     if (code === undefined || classOfCode(code, initialClassCount) !== room)
       await this.rotateCode();
+    this.uptime.open();
+    this.tell.newlyOpened();
     // The class does not wait for its brokers.
     if (this.state.hasCluster) this.cluster.reopen().catch(() => undefined);
   }
@@ -69,6 +76,7 @@ export class HostedClass implements ClassParts {
 
   /** Ends the timers and all connections. */
   close(): void {
+    this.uptime.close();
     this.journal.close();
     this.members.closeAll(serviceRestart, 'the class continues in a moment');
   }

@@ -4,6 +4,7 @@ import { startTestCluster } from '../../kafka/testing/cluster.ts';
 import { ClassroomServers, type ReturningLearner, secret } from '../testing/classroom-servers.ts';
 import { lesson } from '../testing/test-classroom.ts';
 import { ClassAssignor } from './class-assignor.ts';
+import { KafkaBlobStore } from './kafka-blob-store.ts';
 
 /** Two servers, which lead one class each, and a learner in both classes. */
 async function openSchool() {
@@ -147,4 +148,29 @@ test('learners expire while all servers are stopped, but their class does not', 
     learners: [],
     room: { assignments: [assignment] },
   });
+});
+
+test('files that a crash left without an event are swept, and those of learners stay', async () => {
+  const { cluster, school, room } = await openSchool();
+  const code = (await cluster.run(school.teach(room))).last('teaching')!.room.code;
+  const cy = await cluster.run(school.enter(room, { type: 'join', code, name: 'Cy' }));
+  const files = { worker1: { '/a.ts': 'in use' } };
+  await cluster.run(cy.ask({ type: 'save-files', lesson, base: null, files }));
+  const topic = { bootstrapServers: cluster.bootstrap, topic: 'classroom' };
+  const crashed = new KafkaBlobStore(cluster.client(), topic);
+  const orphan = await cluster.run(crashed.of(room).put('orphan'));
+  // Neither server can know whether the other one's class uses it.
+  const ofOlderRelease = await cluster.run(crashed.put('older'));
+  await cluster.scheduler.advance(310_000);
+  let left: readonly string[] = [];
+  const look = new KafkaBlobStore(cluster.client('third', 77), topic);
+  await cluster.run(
+    look.sweep(async (ids) => {
+      left = ids;
+      return [];
+    }),
+  );
+  expect(left).not.toContain(orphan.id);
+  expect(left).toEqual([cy.last('saved')!.versions[lesson], ofOlderRelease.id]);
+  await cluster.run(Promise.all([crashed.close(), look.close()]));
 });

@@ -21,6 +21,8 @@ export interface ClassesPorts extends ClientPorts {
   clusterOf(classNumber: number): ClassCluster;
   /** Gives a grade to a learning platform. Without it, the server has none. */
   sendScore?(platform: Platform, link: GradeLink, score: Score): Promise<void>;
+  /** Sends `move-in` to a class that the server at `url` leads. Rejects with RejectedError. */
+  moveInAt?(url: string, classNumber: number, backup: string): Promise<void>;
   /** Reports a failure after which the server tries again. */
   warn(message: string): void;
 }
@@ -48,6 +50,8 @@ interface LedClass {
 const pollMs = 1_000;
 const confirmEveryMs = 2_000;
 const retryMs = 1_000;
+/** The sweep reads all files, so it waits until the learners are back. */
+const sweepAfterMs = 300_000;
 /** Apache Kafka allows no shorter session by default (`group.min.session.timeout.ms`). */
 const membership = {
   'group.id': 'classroom',
@@ -72,6 +76,7 @@ export class Classes implements ClassHost {
   #consumer: Consumer | undefined;
   #following: Promise<void> | undefined;
   #watch: Disposable | undefined;
+  #sweeping: Disposable | undefined;
   #isClosed = false;
   #partitionCount = 0;
   #adding: Promise<unknown> = Promise.resolve();
@@ -93,6 +98,7 @@ export class Classes implements ClassHost {
     else await classes.#join(options.url);
     // The server may have stopped right after it deleted files.
     classes.#blobs.compactLater();
+    classes.#sweepLater();
     return classes;
   }
 
@@ -121,6 +127,39 @@ export class Classes implements ClassHost {
     });
     this.#adding = added.catch(() => undefined);
     return added;
+  }
+
+  async moveIn(classNumber: number, backup: string): Promise<void> {
+    const [classroom, leader] = [this.classroom(classNumber), this.leaderOf(classNumber)];
+    if (classroom !== undefined) await classroom.moveIn(backup);
+    else if (leader && this.#ports.moveInAt)
+      await this.#ports.moveInAt(leader, classNumber, backup);
+    else throw new RejectedError('unreachable');
+  }
+
+  #sweepLater(): void {
+    if (this.#isClosed) return;
+    this.#sweeping = this.#ports.scheduler.after(sweepAfterMs, () => {
+      this.#blobs
+        .sweep((ids) => this.#unusedOf(ids))
+        .catch((error: unknown) => {
+          if (!this.#isClosed) this.#ports.warn(`Unused files were not deleted: ${error}`);
+          this.#sweepLater();
+        });
+    });
+  }
+
+  /** Only a class's leader knows its files. Ids from release 0.4.0 name no class, so they need the leader of all. */
+  async #unusedOf(ids: readonly string[]): Promise<readonly string[]> {
+    const open = [...this.#led].filter(([, { isOpen }]) => isOpen);
+    // A server that has lost a class unawares would take its successor's files for unused.
+    await Promise.all(open.map(([, { log }]) => log.confirmWriter()));
+    const used = new Set(open.flatMap(([, { classroom }]) => classroom.blobIds));
+    const isLed = (id: string) =>
+      id.includes('.')
+        ? open.some(([classNumber]) => id.startsWith(`${classNumber}.`))
+        : open.length === this.classCount;
+    return ids.filter((id) => !used.has(id) && isLed(id));
   }
 
   /** Empty if another server leads class 0. */
@@ -184,6 +223,7 @@ export class Classes implements ClassHost {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#watch?.dispose();
+    this.#sweeping?.dispose();
     const logs = [...this.#led.values()].map(({ log }) => log);
     for (const classNumber of [...this.#led.keys()]) this.#drop(classNumber);
     await Promise.all([...logs, this.#blobs].map((each) => each.close()));
@@ -274,7 +314,7 @@ export class Classes implements ClassHost {
         ...this.#ports,
         log,
         cluster,
-        blobs: this.#blobs,
+        blobs: this.#blobs.of(room),
         host: this,
         address: { room, initialClassCount },
       },

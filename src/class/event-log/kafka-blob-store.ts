@@ -28,6 +28,8 @@ export class KafkaBlobStore implements BlobStore {
   /** The consumer reads one text at a time. */
   #reading: Promise<unknown> = Promise.resolve();
   #rolling: Disposable | undefined;
+  /** The texts that were stored since the start. Events may not point to them yet. Undefined after the sweep. */
+  #fresh: Set<string> | undefined = new Set();
   #isClosed = false;
 
   constructor(ports: ClientPorts, { bootstrapServers, topic }: EventTopic) {
@@ -35,15 +37,60 @@ export class KafkaBlobStore implements BlobStore {
     this.#topic = { bootstrapServers, topic: `${topic}-files`, configs };
   }
 
-  async put(text: string): Promise<StoredBlob> {
-    const id = toHex(this.#ports.random.bytes(12));
+  /** Returns the store for one class. Its ids begin with the class's number, which `sweep` needs. */
+  of(classNumber: number): BlobStore {
+    return {
+      put: (text) => this.put(text, `${classNumber}.`),
+      get: (blob) => this.get(blob),
+      delete: (blob) => this.delete(blob),
+    };
+  }
+
+  async put(text: string, prefix = ''): Promise<StoredBlob> {
+    const id = prefix + toHex(this.#ports.random.bytes(12));
+    this.#fresh?.add(id);
     const value = utf8.encode(text);
     return { id, offset: await this.#write(id, value), bytes: value.length };
   }
 
-  async delete({ id }: StoredBlob): Promise<void> {
+  async delete({ id }: Pick<StoredBlob, 'id'>): Promise<void> {
     await this.#write(id, null);
     this.compactLater();
+  }
+
+  /**
+   * Deletes the texts that a crash has left without an event. `unusedOf` gets the ids of all texts that other processes
+   * have stored, and returns those to delete. After one success, further calls do nothing.
+   */
+  async sweep(unusedOf: (ids: readonly string[]) => Promise<readonly string[]>): Promise<void> {
+    const fresh = this.#fresh;
+    if (fresh === undefined) return;
+    const older = [...(await this.#list())].filter((id) => !fresh.has(id));
+    for (const id of await unusedOf(older)) await this.delete({ id });
+    this.#fresh = undefined;
+  }
+
+  async #list(): Promise<ReadonlySet<string>> {
+    const end = await this.#write('roll', null);
+    const partition = { topic: this.#topic.topic, partition: 0 };
+    const consumer = new Consumer(this.#ports, {
+      'bootstrap.servers': this.#topic.bootstrapServers,
+      'auto.offset.reset': 'earliest',
+    });
+    const ids = new Set<string>();
+    try {
+      consumer.assign([partition]);
+      while ((consumer.position(partition) ?? 0) < end) {
+        const records = (await consumer.poll(patienceMs)).flatMap((each) => each.records);
+        if (records.length === 0 || this.#isClosed)
+          throw new TimeoutError('The files could not be listed.');
+        for (const { key, value } of records)
+          ids[value === null ? 'delete' : 'add'](new TextDecoder().decode(key ?? undefined));
+      }
+    } finally {
+      await consumer.close();
+    }
+    return ids;
   }
 
   /**

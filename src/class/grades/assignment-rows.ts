@@ -1,7 +1,7 @@
 import type { LearnerView } from '../messages/server-messages.ts';
 import type { Assignment } from '../work/work-schemas.ts';
 import type { Grade, StepSource } from './grade.ts';
-import { type SubmissionWords, sourcesText, submissionText } from './grade-words.ts';
+import { hasWork, type SubmissionWords, sourcesText, submissionText } from './grade-words.ts';
 import type { GradeRows } from './gradebook.ts';
 import { roundPoints } from './round-points.ts';
 
@@ -14,6 +14,7 @@ type Label =
   | 'overridden'
   | 'comment'
   | 'handedIn'
+  | 'extension'
   | 'steps';
 
 export interface AssignmentGrading extends SubmissionWords {
@@ -28,6 +29,11 @@ export function gradeIn(
   { id }: Assignment,
 ): Grade | undefined {
   return grades.find(({ assignment }) => assignment === id);
+}
+
+/** Returns undefined while there is no grade: an extension or a comment alone is none. Every export shows that as empty. */
+export function pointsOf(grade: Grade | undefined): number | undefined {
+  return grade && hasWork(grade) ? grade.points : undefined;
 }
 
 const sumOf = (points: readonly number[]) => roundPoints(points.reduce((a, b) => a + b, 0));
@@ -51,7 +57,7 @@ function assignmentRows(learners: readonly LearnerView[], grading: AssignmentGra
       learner.name,
       sumOf(grades.map((grade) => grade?.points ?? 0)),
       ...assignments.flatMap((assignment, at) => [
-        grades[at]?.points ?? 0,
+        pointsOf(grades[at]) ?? '',
         grades[at]?.daysLate ?? 0,
         submissionText(assignment, grades[at], grading),
         sourcesText(grades[at], labels),
@@ -61,12 +67,12 @@ function assignmentRows(learners: readonly LearnerView[], grading: AssignmentGra
   return [header, ...rows];
 }
 
-/** Returns the rows of `assignmentRows`, each followed by the instructor's points, comments and every step's source. */
+/** Returns the rows of `assignmentRows`, each followed by the instructor's points, comments, every step's source, and any extensions. */
 export function assignmentGradebook(
   learners: readonly LearnerView[],
   grading: AssignmentGrading,
 ): GradeRows {
-  const { assignments, labels, titleOf } = grading;
+  const { assignments, labels, titleOf, timeOf } = grading;
   const header = assignments.flatMap(({ title, steps }) =>
     [labels.overridden, labels.comment, ...steps.map(titleOf)].map((each) => `${title}: ${each}`),
   );
@@ -78,11 +84,18 @@ export function assignmentGradebook(
       return source ? labels[source] : '';
     }),
   ];
+  const extended = assignments.filter((each) =>
+    learners.some((learner) => gradeIn(learner, each)?.extendedToMs),
+  );
   const details = [
-    header,
-    ...learners.map((learner) =>
-      assignments.flatMap((each) => detailsOf(gradeIn(learner, each), each)),
-    ),
+    [...header, ...extended.map(({ title }) => `${title}: ${labels.extension}`)],
+    ...learners.map((learner) => [
+      ...assignments.flatMap((each) => detailsOf(gradeIn(learner, each), each)),
+      ...extended.map((each) => {
+        const atMs = gradeIn(learner, each)?.extendedToMs;
+        return atMs ? timeOf(atMs) : '';
+      }),
+    ]),
   ];
   return assignmentRows(learners, grading).map((row, at) => row.concat(details[at] ?? []));
 }

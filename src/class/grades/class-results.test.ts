@@ -6,7 +6,7 @@ const lesson = '00-start/01-first-message';
 
 function learner(name: string, more: Partial<LearnerView>): LearnerView {
   return {
-    ...{ id: name, name, isOnline: true, isWaiting: false, isShared: false },
+    ...{ id: name, name, number: '007', isOnline: true, isWaiting: false, isShared: false },
     ...{ isKeyboardShared: false, lesson: null, step: null, atStepSinceMs: 0 },
     ...{ passed: [], verified: [], failure: null, failures: [], question: null, hint: null },
     ...more,
@@ -23,11 +23,11 @@ test('results are a table in which no name is a formula or breaks a row', () => 
     }),
   ]);
   expect(toCsv(results).split('\r\n')).toEqual([
-    'name,lesson,step,result,source',
-    `"'=cmd|""/c calc""!A1",${lesson},broker,passed,reported`,
-    `"Bo, the ""first""",${lesson},broker,passed,reported`,
-    `"Bo, the ""first""",${lesson},write,passed,verified`,
-    `Zoe,${lesson},write,failed,reported`,
+    'name,lesson,step,result,source,number,submitted',
+    `"'=cmd|""/c calc""!A1",${lesson},broker,passed,reported,007,`,
+    `"Bo, the ""first""",${lesson},broker,passed,reported,007,`,
+    `"Bo, the ""first""",${lesson},write,passed,verified,007,`,
+    `Zoe,${lesson},write,failed,reported,007,`,
     '',
   ]);
 });

@@ -25,8 +25,8 @@ interface Person {
     readonly step: string;
     readonly atMs: number;
   }[];
-  failed: Set<string>;
-  cleared: Set<string>;
+  /** By step. `fromMs` is the time of the submission that came after a failure. */
+  rechecks: Map<string, { passed: boolean; isOld: boolean; fromMs: number }>;
   handedInAtMs?: number | undefined;
   mark?: number | undefined;
   extendedToMs?: number | undefined;
@@ -63,12 +63,10 @@ function expectedGrade(person: Person, assignment: Assignment) {
     const passedAtMs = first('passed', step);
     if (!Number.isFinite(passedAtMs) || closingOf(person, assignment) < passedAtMs) continue;
     lastMs = Math.max(lastMs, passedAtMs);
-    if (person.failed.has(step)) continue;
+    const { passed = true, fromMs = 0 } = person.rechecks.get(step) ?? {};
+    if (!passed) continue;
     if (first('shown', step) < passedAtMs && !assignment.countsHelped) continue;
-    const doneAtMs = Math.max(
-      passedAtMs,
-      person.cleared.has(step) ? (person.handedInAtMs ?? 0) : 0,
-    );
+    const doneAtMs = Math.max(passedAtMs, Math.min(fromMs, person.handedInAtMs ?? 0));
     const kept = Math.max(
       0,
       1 - (calendarDays(due, doneAtMs) * (assignment.latePercent ?? 0)) / 100,
@@ -119,7 +117,7 @@ class Term {
 
   async join(name: string): Promise<void> {
     const code = (await this.room.join(name)).last('joined')!.personalCode;
-    this.people.set(name, { code, facts: [], failed: new Set(), cleared: new Set() });
+    this.people.set(name, { code, facts: [], rechecks: new Map() });
   }
 
   async signIn({ code }: Person): Promise<TestBrowser> {
@@ -141,6 +139,11 @@ const workOf = ({ instructor }: Term, name: string) => ({
   assignment: 'a1',
 });
 
+function submitted(person: Person, atMs: number): void {
+  person.handedInAtMs = atMs;
+  for (const recheck of person.rechecks.values()) recheck.isOld = true;
+}
+
 const pass: Action = async (term, _, person) => {
   const step = term.pick(steps);
   person.facts.push({ is: 'passed', step, atMs: term.clock.nowMs() });
@@ -160,10 +163,10 @@ const actions: Readonly<Record<string, Action>> = {
     const outcome = await (await term.signIn(person)).ask({
       type: 'hand-in',
       assignment: 'a1',
-      files: {},
+      files: { [lesson]: { worker1: { '/a.ts': `${term.clock.nowMs()}` } } },
     });
     expect(outcome).toBe(isOpen ? 'stored' : 'closed');
-    if (isOpen) person.handedInAtMs = term.clock.nowMs();
+    if (isOpen) submitted(person, term.clock.nowMs());
   },
   async importFile(term, name, person) {
     const savedAtMs = term.clock.nowMs() - term.pick([0.25, 20.25, 70.25]) * hourMs;
@@ -181,7 +184,7 @@ const actions: Readonly<Record<string, Action>> = {
     expect(outcome).toBe('stored');
     if (isShown) person.facts.push({ is: 'shown', step, atMs: savedAtMs - 1 });
     person.facts.push({ is: 'passed', step, atMs: savedAtMs });
-    person.handedInAtMs = savedAtMs;
+    submitted(person, savedAtMs);
   },
   async recheck(term, name, person) {
     const handIn = (await term.gradeOf(name))?.handIn?.id;
@@ -190,8 +193,10 @@ const actions: Readonly<Record<string, Action>> = {
     const results = [{ place: `${lesson}#${step}`, passed, found: '' }];
     await term.instructor.ask({ type: 'recheck', ...workOf(term, name), handIn, results });
     if (passed === null) return;
-    (passed ? person.cleared : person.failed).add(step);
-    (passed ? person.failed : person.cleared).delete(step);
+    const before = person.rechecks.get(step);
+    const isRepair = before?.isOld && !before.passed;
+    const fromMs = (isRepair ? person.handedInAtMs : before?.fromMs) ?? 0;
+    person.rechecks.set(step, { passed, isOld: false, fromMs });
   },
   async mark(term, name, person) {
     person.mark = term.pick([undefined, undefined, undefined, 0, 18]);
@@ -237,9 +242,11 @@ const actions: Readonly<Record<string, Action>> = {
       into: instructor.idOf(name),
     });
     person.facts.push(...twin.facts);
-    if (person.handedInAtMs === undefined)
-      Object.assign(person, { handedInAtMs: twin.handedInAtMs, cleared: twin.cleared });
-    person.failed = new Set([...person.failed, ...twin.failed]);
+    const [kept, dropped] = person.handedInAtMs === undefined ? [twin, person] : [person, twin];
+    for (const [step, recheck] of dropped.rechecks)
+      if (!recheck.passed && kept.rechecks.get(step)?.passed !== false)
+        kept.rechecks.set(step, { ...recheck, isOld: true });
+    Object.assign(person, { handedInAtMs: kept.handedInAtMs, rechecks: kept.rechecks });
     person.mark ??= twin.mark;
     person.extendedToMs = Math.max(person.extendedToMs ?? 0, twin.extendedToMs ?? 0);
     term.people.delete(twinName);
@@ -281,10 +288,12 @@ test.each(Array.from({ length: 8 }, (_, seed) => seed))(
       if (term.pick([true, false, false, false])) await term.room.scheduler.advance(delayMs);
       else term.clock.advance(delayMs);
     };
-    term.clock.advance(dueAtMs - 60 * hourMs - term.clock.nowMs());
+    term.clock.advance(dueAtMs - 200 * hourMs - term.clock.nowMs());
     await term.start();
     await term.instructor.ask({ type: 'time-zone', name: timeZone });
     await term.instructor.ask({ type: 'assign', assignment: term.assignment });
+    // No imported file is older than the assignment.
+    term.clock.advance(140 * hourMs);
     for (const name of ['Ada', 'Bo', 'Cy']) await term.join(name);
     const history: string[] = [];
     for (let count = 0; count < 80; count += 1) {

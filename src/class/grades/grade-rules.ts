@@ -1,29 +1,29 @@
 import { currentStepId, type FormerSteps } from '../../course/model/former-steps.ts';
 import type { LearnerState, Zone } from '../core/class-event.ts';
 import { deliveryOf } from '../platforms/activities.ts';
+import { gradedVersionOf } from '../work/versions.ts';
 import type { Assignment, Submission } from '../work/work-schemas.ts';
 import { daysLate } from './days-late.ts';
-import type { Correction, Grade, StepSource } from './grade.ts';
+import type { Correction, Delay, Grade, StepSource } from './grade.ts';
 import { deadlinesOf, earnsPoints } from './grade-words.ts';
 import { roundPoints } from './round-points.ts';
+import { type CountedResult, counted, stepResultsOf } from './step-results.ts';
 
 // The rules of this file are those of the table in docs/ASSIGNMENTS.md.
 
 /** What a grade depends on, apart from the learner. */
 export interface GradedClass {
   readonly assignments: ReadonlyMap<string, Assignment>;
+  readonly published: ReadonlyMap<string, number>;
   readonly zone: Zone | undefined;
   readonly launched: ReadonlySet<string>;
 }
 
-interface Result {
-  source: StepSource;
-  readonly atMs: number;
-}
-
 /** One step of an assignment, for one learner. */
 interface StepWork {
-  readonly result: Result | undefined;
+  /** The step's name in the assignment. */
+  readonly place: string;
+  readonly result: CountedResult | undefined;
   readonly recheck: NonNullable<Submission['rechecks']>[string] | undefined;
 }
 
@@ -48,50 +48,39 @@ export function currentStepKey(
 /** Returns the learner's grades in the assignments that have a result, a submission or the instructor's words. */
 export function gradesOf(
   learner: LearnerState,
-  { assignments, zone, launched }: GradedClass,
+  { assignments, published, zone, launched }: GradedClass,
   formerSteps: Readonly<Record<string, FormerSteps>> = {},
 ): readonly Grade[] {
   if (assignments.size === 0) return [];
   const current = (stepKey: string) => currentStepKey(stepKey, formerSteps);
-  const results = resultsOf(learner, current);
-  const wronglyHelped = new Set(
-    learner.wronglyHelped?.map((stepKey) => results.get(current(stepKey))),
-  );
+  const results = stepResultsOf(learner, current);
+  const wronglyHelped = new Set(learner.wronglyHelped?.map(current));
   return [...assignments.values()].flatMap((assignment) => {
     const stored = learner.submissions[assignment.id];
     const submission = stored ?? {};
     const rechecks = new Map(
       Object.entries(submission.rechecks ?? {}).map(([stepKey, each]) => [current(stepKey), each]),
     );
-    const steps = assignment.steps
-      .map(current)
-      .map((stepKey) => ({ result: results.get(stepKey), recheck: rechecks.get(stepKey) }));
+    const { id, opensAtMs = 0, countsHelped } = assignment;
+    const publishedAtMs = published.get(id);
+    const openedAtMs = publishedAtMs && Math.max(publishedAtMs, opensAtMs);
+    const steps = assignment.steps.map((place) => {
+      const result = results.get(current(place));
+      const terms = { openedAtMs, countsHelped, acceptedAtMs: submission.acceptedAtMs?.[place] };
+      return {
+        place,
+        result: result && counted(result, terms),
+        recheck: rechecks.get(current(place)),
+      };
+    });
     if (stored === undefined && !steps.some(({ result }) => result)) return [];
     const work = { assignment, submission, steps, zone };
-    const grade = gradeOf(work);
-    const corrections = correctionsOf(grade, work, wronglyHelped);
+    const grade = Object.assign(gradeOf(work), delaysOf(work), versionsOf(submission));
+    const corrections = correctionsOf(grade, work, (place) => wronglyHelped.has(current(place)));
     if (0 < corrections.length) Object.assign(grade, { corrections });
     if (!launched.has(assignment.id)) return grade;
     return { ...grade, ...deliveryOf(grade, assignment, submission) };
   });
-}
-
-/** Returns the passed steps by their current names. */
-function resultsOf(
-  learner: LearnerState,
-  current: (stepKey: string) => string,
-): ReadonlyMap<string, Result> {
-  const results = new Map<string, Result>();
-  for (const stepKey of learner.passed.toReversed()) {
-    results.set(current(stepKey), { source: 'reported', atMs: learner.passedAtMs[stepKey] ?? 0 });
-  }
-  for (const source of ['verified', 'helped'] as const) {
-    for (const stepKey of learner[source]) {
-      const result = results.get(current(stepKey));
-      if (result !== undefined) result.source = source;
-    }
-  }
-  return results;
 }
 
 /** The instructor keeps the files behind a judgement. A learner could otherwise get rid of a failed Re-check. */
@@ -104,14 +93,15 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
   const { dueAtMs, closesAtMs } = deadlinesOf(assignment, extendedToMs);
   const { latePercent = 0 } = assignment;
   const share = assignment.points / steps.length;
-  let [gross, lost, workedAtMs] = [0, 0, handIn?.atMs ?? 0];
+  const submittedAtMs = gradedVersionOf(submission)?.atMs ?? 0;
+  let [gross, lost, workedAtMs] = [0, 0, submittedAtMs];
   const sources = steps.map((step) => {
     const source = sourceOf(step, closesAtMs);
     if (step.result === undefined || source === 'afterClosing') return source;
     workedAtMs = Math.max(workedAtMs, step.result.atMs);
     if (!earnsPoints(source, assignment)) return source;
-    // A program is as late as its submission, also while a new submission waits for Re-check.
-    const atMs = Math.max(step.result.atMs, step.recheck ? (handIn?.atMs ?? 0) : 0);
+    const repairedAtMs = step.recheck ? (step.recheck.repairedAtMs ?? submittedAtMs) : 0;
+    const atMs = Math.max(step.result.atMs, Math.min(repairedAtMs, submittedAtMs));
     gross += 1;
     if (0 < latePercent)
       lost += Math.min(1, (latePercent * daysLate(dueAtMs, atMs, zone?.name)) / 100);
@@ -119,6 +109,7 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
   });
   const earned = roundPoints((assignment.points * (gross - lost)) / steps.length);
   const recheck = recheckStateOf(submission, steps);
+  const mayRedo = steps.flatMap(({ place, result }) => (result?.mayRedo ? place : []));
   return {
     assignment: assignment.id,
     points: mark ?? earned,
@@ -129,13 +120,55 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
     workedAtMs,
     ...(typeof extendedToMs === 'number' && { extendedToMs }),
     sources,
-    findings: steps.flatMap((step, at) =>
-      sources[at] === 'refuted' ? (step.recheck?.found ?? '') : [],
-    ),
+    ...findingsOf(steps.filter((_, at) => sources[at] === 'refuted')),
     ...(recheck && { recheck }),
+    ...(0 < mayRedo.length && { mayRedo }),
     comment,
     handIn: latestSubmissionOf(submission, workedAtMs),
     ...(!handIn && withdrawnAtMs !== undefined && { withdrawnAtMs }),
+  };
+}
+
+function findingsOf(refuted: readonly StepWork[]): Pick<Grade, 'findings' | 'findingsIn'> {
+  const findings = refuted.map(({ recheck }) => recheck?.found ?? '');
+  if (!refuted.some(({ recheck }) => recheck?.foundIn)) return { findings };
+  return { findings, findingsIn: refuted.map(({ recheck }) => recheck?.foundIn ?? {}) };
+}
+
+/** Lists the steps for which it matters whether they count from when they were done or from when they arrived. */
+function delaysOf(work: Work): Pick<Grade, 'delays' | 'earnedIfAccepted'> {
+  const { dueAtMs, closesAtMs } = deadlinesOf(work.assignment, work.submission.extendedToMs);
+  const latenessOf = (atMs: number) =>
+    closesAtMs !== null && closesAtMs < atMs ? 'closed' : daysLate(dueAtMs, atMs, work.zone?.name);
+  const delays = work.steps.flatMap(({ place, result }): Delay | [] => {
+    if (result === undefined || result.doneAtMs === result.receivedAtMs) return [];
+    const { atMs, doneAtMs, receivedAtMs, isAccepted } = result;
+    if (latenessOf(doneAtMs) === latenessOf(receivedAtMs)) return [];
+    const delay = { place, doneAtMs, receivedAtMs };
+    if (latenessOf(doneAtMs) !== latenessOf(atMs)) return delay;
+    return { ...delay, excuse: isAccepted ? 'accepted' : 'outage' };
+  });
+  if (delays.every(({ excuse }) => excuse)) return delays.length === 0 ? {} : { delays };
+  const steps = work.steps.map(({ result, ...step }) => ({
+    ...step,
+    result: result && { ...result, atMs: result.doneAtMs },
+  }));
+  return { delays, earnedIfAccepted: gradeOf({ ...work, steps }).earned };
+}
+
+function versionsOf(submission: Submission): Partial<Grade> {
+  const { marker, markVersion, earlierMarks = [], earlierHandIns = [], chosenHandIn } = submission;
+  const earlier = earlierHandIns.map(({ blob, atMs, isImported }) => ({
+    id: blob.id,
+    atMs,
+    isImported,
+  }));
+  return {
+    ...(marker && { marker }),
+    ...(markVersion && { markVersion }),
+    ...(0 < earlierMarks.length && { earlierMarks }),
+    ...(0 < earlier.length && { earlierHandIns: earlier }),
+    ...(chosenHandIn && { chosenHandIn }),
   };
 }
 
@@ -164,7 +197,7 @@ function latestSubmissionOf(submission: Submission, workedAtMs: number): Grade['
     atMs,
     isImported,
     ...(digest && { digest }),
-    ...(!isImported && atMs < workedAtMs && { isOld: true }),
+    ...(!isImported && Math.max(atMs, submission.resentAtMs ?? 0) < workedAtMs && { isOld: true }),
     ...(submission.isMarkOld && typeof submission.points === 'number' && { isAfterMark: true }),
     ...(mayWithdraw(submission) && { mayWithdraw: true }),
   };
@@ -174,7 +207,7 @@ function latestSubmissionOf(submission: Submission, workedAtMs: number): Grade['
 function correctionsOf(
   grade: Grade,
   work: Work,
-  wronglyHelped: ReadonlySet<Result | undefined>,
+  wasWronglyHelped: (place: string) => boolean,
 ): readonly Correction[] {
   const corrections: Correction[] = [];
   const compare = (reason: Correction['reason'], former: (step: StepWork) => StepWork) => {
@@ -185,10 +218,10 @@ function correctionsOf(
     compare('failureStands', (step) =>
       step.recheck?.wasDropped ? { ...step, recheck: undefined } : step,
     );
-  if (0 < wronglyHelped.size)
-    compare('passedAlone', ({ result, recheck }) => ({
-      result: result && wronglyHelped.has(result) ? { ...result, source: 'helped' } : result,
-      recheck,
+  if (work.steps.some(({ place }) => wasWronglyHelped(place)))
+    compare('passedAlone', ({ result, ...step }) => ({
+      ...step,
+      result: result && wasWronglyHelped(step.place) ? { ...result, source: 'helped' } : result,
     }));
   if (0 < grade.daysLate && (grade.workedAtMs ?? 0) < (work.zone?.sinceMs ?? 0)) {
     const before = gradeOf({ ...work, zone: undefined }).daysLate;
@@ -198,9 +231,17 @@ function correctionsOf(
 }
 
 /** Returns what the learner may know of a grade. While marks are hidden, that is only the learner's own work. */
-export function forLearner(grade: Grade, { isHidden }: Assignment): Grade {
+export function forLearner({ earlierMarks, ...grade }: Grade, { isHidden }: Assignment): Grade {
   if (!isHidden) return grade;
-  const { assignment, daysLate: late, extendedToMs, withdrawnAtMs, handIn } = grade;
+  const {
+    assignment,
+    daysLate: late,
+    extendedToMs,
+    withdrawnAtMs,
+    handIn,
+    delays,
+    mayRedo,
+  } = grade;
   return {
     assignment,
     points: 0,
@@ -212,6 +253,8 @@ export function forLearner(grade: Grade, { isHidden }: Assignment): Grade {
       each === null || each === 'afterClosing' ? each : 'reported',
     ),
     findings: [],
+    ...(delays && { delays }),
+    ...(mayRedo && { mayRedo }),
     comment: '',
     handIn: handIn && { ...handIn, isAfterMark: undefined },
     ...(withdrawnAtMs !== undefined && { withdrawnAtMs }),

@@ -15,6 +15,15 @@ export function earnsPoints(source: StepSource | null, { countsHelped }: Assignm
   return source === 'verified' || source === 'rechecked' || source === 'reported';
 }
 
+export function hasWork({ sources, handIn, isOverridden }: Grade): boolean {
+  return sources.some(Boolean) || handIn !== null || isOverridden;
+}
+
+/** Whether learners see the assignment. They still do after it has closed. */
+export function isOpen({ isDraft, opensAtMs = 0 }: Assignment, nowMs: number): boolean {
+  return !isDraft && opensAtMs <= nowMs;
+}
+
 /** Returns one learner's due date and closing time. An extension moves each of them that is earlier. */
 export function deadlinesOf(
   { dueAtMs, closesAtMs }: Assignment,
@@ -32,7 +41,7 @@ export function isOverdue(
   nowMs: number,
 ): boolean {
   const { dueAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
-  if (dueAtMs === null || nowMs <= dueAtMs) return false;
+  if (assignment.isDraft || dueAtMs === null || nowMs <= dueAtMs) return false;
   return (
     grade === undefined || !(grade.handIn || grade.isOverridden || grade.sources.every(Boolean))
   );
@@ -68,8 +77,12 @@ export function sourcesText(
 export function failuresOf(
   { steps }: Assignment,
   grade: Grade | undefined,
+  lang: string,
 ): readonly { readonly place: string; readonly found: string }[] {
   return steps
     .filter((_, at) => grade?.sources[at] === 'refuted')
-    .map((place, at) => ({ place, found: grade?.findings[at] ?? '' }));
+    .map((place, at) => ({
+      place,
+      found: grade?.findingsIn?.[at]?.[lang] ?? grade?.findings[at] ?? '',
+    }));
 }

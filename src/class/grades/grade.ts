@@ -1,3 +1,5 @@
+import type { Mark, Marker } from '../work/work-schemas.ts';
+
 /** Whether the learning platform has a grade. */
 export interface Delivery {
   /** `held`: the marks are hidden. `not-launched`: the platform has not said where this learner's grade goes. */
@@ -25,6 +27,16 @@ export interface Correction {
   readonly after: number;
 }
 
+/** A step that was done on an earlier day, or before the closing time, but reached the class only later. */
+export interface Delay {
+  readonly place: string;
+  /** By the learner's clock, corrected by its last known difference from the server's. */
+  readonly doneAtMs: number;
+  readonly receivedAtMs: number;
+  /** Why `doneAtMs` counts. Undefined if it does not. */
+  readonly excuse?: 'outage' | 'accepted';
+}
+
 /** A learner's result in one assignment. */
 export interface Grade extends Partial<Delivery> {
   readonly assignment: string;
@@ -43,9 +55,29 @@ export interface Grade extends Partial<Delivery> {
   readonly sources: readonly (StepSource | null)[];
   /** What Re-check has found at each refuted step. */
   readonly findings: readonly string[];
+  /** The same by language, where Re-check has stored that. */
+  readonly findingsIn?: readonly Readonly<Record<string, string>>[];
   /** `waiting`: this submission came after a Re-check. `unchecked`: the lab of the last Re-check failed. */
   readonly recheck?: 'waiting' | 'unchecked';
+  readonly delays?: readonly Delay[];
+  /** What the steps would earn if the instructor accepted the delays that have no excuse. Undefined without any. */
+  readonly earnedIfAccepted?: number;
+  /** The steps that Show me solved before the assignment opened. Passing them unaided still earns their points. */
+  readonly mayRedo?: readonly string[];
   readonly comment: string;
+  readonly marker?: Marker;
+  /** The `base` for the next mark. The default is 0. */
+  readonly markVersion?: number;
+  /** Oldest first. Learners do not get them. */
+  readonly earlierMarks?: readonly Mark[];
+  /** The submissions before `handIn`, oldest first. */
+  readonly earlierHandIns?: readonly {
+    readonly id: string;
+    readonly atMs: number;
+    readonly isImported: boolean;
+  }[];
+  /** The id of the one among them that is graded instead of `handIn`. */
+  readonly chosenHandIn?: string;
   readonly corrections?: readonly Correction[];
   readonly handIn: {
     readonly id: string;

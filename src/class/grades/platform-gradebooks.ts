@@ -1,7 +1,7 @@
 import type { LearnerView } from '../messages/server-messages.ts';
 import { numbered } from '../people/display-name.ts';
 import type { Assignment } from '../work/work-schemas.ts';
-import { gradeIn } from './assignment-rows.ts';
+import { gradeIn, pointsOf } from './assignment-rows.ts';
 import type { GradeRows } from './gradebook.ts';
 
 // The headers stay English in every language. A learner who has not started gets an empty grade rather than 0.
@@ -10,7 +10,7 @@ const canvasColumns = ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section'
 
 /**
  * Canvas requires these five columns in this order (`lib/gradebook_importer.rb`). It finds a learner by the SIS id or
- * else by the name, and an assignment by its title.
+ * else by the name, and an assignment by its title. It would take a column of times for a new assignment.
  */
 export function canvasGradebook(
   learners: readonly LearnerView[],
@@ -25,7 +25,7 @@ export function canvasGradebook(
       learner.number,
       '',
       '',
-      ...assignments.map((each) => gradeIn(learner, each)?.points ?? ''),
+      ...assignments.map((each) => pointsOf(gradeIn(learner, each)) ?? ''),
     ]),
   ];
 }
@@ -55,12 +55,14 @@ function canvasTitles(assignments: readonly Assignment[]): readonly string[] {
 export function moodleGradebook(
   learners: readonly LearnerView[],
   assignments: readonly Assignment[],
+  timeOf: (atMs: number) => string,
 ): GradeRows {
   return [
     [
       'ID number',
       'Full name',
       ...assignments.flatMap(({ title }) => [title, `${title} (Feedback)`]),
+      ...assignments.map(({ title }) => `${title} (Submitted)`),
     ],
     ...learners
       .filter(({ number }) => number !== '')
@@ -68,8 +70,13 @@ export function moodleGradebook(
         learner.number,
         learner.name,
         ...assignments.flatMap((each) => {
-          const { points = '', comment = '' } = gradeIn(learner, each) ?? {};
-          return [points, comment];
+          const grade = gradeIn(learner, each);
+          // Moodle would show the apostrophe that keeps a spreadsheet from running a list as a formula. It hides a blank.
+          return [pointsOf(grade) ?? '', grade?.comment.replace(/^(?=[=+\-@])/, ' ') ?? ''];
+        }),
+        ...assignments.map((each) => {
+          const atMs = gradeIn(learner, each)?.handIn?.atMs;
+          return atMs === undefined ? '' : timeOf(atMs);
         }),
       ]),
   ];

@@ -15,7 +15,8 @@ export function stakesOf(
     const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
     if (countsHelped || (closesAtMs ?? nowMs) < nowMs) continue;
     for (const [at, stepKey] of steps.entries()) {
-      if (!grade?.sources[at]) stakes[stepKey] = (stakes[stepKey] ?? 0) + points / steps.length;
+      if (!grade?.sources[at] || grade.mayRedo?.includes(stepKey))
+        stakes[stepKey] = (stakes[stepKey] ?? 0) + points / steps.length;
     }
   }
   return stakes;

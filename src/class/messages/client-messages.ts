@@ -11,6 +11,7 @@ import {
   stepKeySchema,
   submittedFilesSchema,
   timeSchema,
+  translationsSchema,
 } from '../work/work-schemas.ts';
 
 /** The messages that browsers send to a classroom server. Each WebSocket message is one JSON object. */
@@ -23,6 +24,9 @@ const name = z.string().max(200);
 const room = z.int().min(0).max(99);
 /** The server answers with `stored` and this id when the event is durable. Browsers repeat a message until then. */
 const repeatedId = z.string().max(32).optional();
+
+/** When a browser has produced a result, and when it had last heard from the class before. Both in the server's time. */
+const stampSchema = z.strictObject({ doneAtMs: timeSchema, contactAtMs: timeSchema });
 
 /** An IANA name, such as `Asia/Shanghai`. */
 export const timeZoneSchema = z.string().max(64);
@@ -78,6 +82,9 @@ export const partSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('last-part'), text: z.string().max(partLength) }),
 ]);
 
+/** Any connection may send it. The server responds with `pong`. */
+const pingSchema = z.strictObject({ type: z.literal('ping') });
+
 /** What a learner can allow: to be watched, to be helped with the keyboard, and to be shown to the class. */
 const consentSchema = z.enum(['watch', 'type', 'show']);
 
@@ -112,6 +119,9 @@ export const learnerMessageSchema = z.discriminatedUnion('type', [
     passed: z.boolean(),
     found: text,
     expected: text.optional(),
+    stamp: stampSchema.optional(),
+    /** Whether the work of Show me is still on the machines. By default, it is until the step has passed once. */
+    isAided: z.boolean().optional(),
     id: repeatedId,
   }),
   z.strictObject({ type: z.literal('ask'), question: text, id: repeatedId }),
@@ -133,7 +143,13 @@ export const learnerMessageSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('look'), isLooking: z.boolean() }),
   z.strictObject({ type: z.literal('leave') }),
   /** The page runs the step's solution for the learner. */
-  z.strictObject({ type: z.literal('show-me'), lesson, step, id: repeatedId }),
+  z.strictObject({
+    type: z.literal('show-me'),
+    lesson,
+    step,
+    stamp: stampSchema.optional(),
+    id: repeatedId,
+  }),
   /** Makes one of the learner's own tokens invalid. */
   z.strictObject({ type: z.literal('sign-out'), token, id: repeatedId }),
 ]);
@@ -147,8 +163,17 @@ export const learnerRequestSchema = z.discriminatedUnion('type', [
     base: id.nullable(),
     files: filesSchema,
   }),
-  z.strictObject({ type: z.literal('read-files'), lesson }),
-  z.strictObject({ type: z.literal('hand-in'), assignment, files: submittedFilesSchema }),
+  /** By default, reads the newest version. */
+  z.strictObject({ type: z.literal('read-files'), lesson, version: id.optional() }),
+  /** The result lists the earlier versions of the lesson's files, newest first. */
+  z.strictObject({ type: z.literal('list-versions'), lesson }),
+  /** `base` is the submission that the browser has seen last. The result is `unchanged` for the same files. */
+  z.strictObject({
+    type: z.literal('hand-in'),
+    assignment,
+    base: id.nullable().optional(),
+    files: submittedFilesSchema,
+  }),
   /** Deletes the submission with this id, unless the instructor has imported or judged it. */
   z.strictObject({ type: z.literal('withdraw'), assignment, handIn: id }),
 ]);
@@ -213,8 +238,19 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
     assignment,
     points: z.number().min(0).max(1_000).nullable(),
     comment: z.string().max(commentLengthMax),
+    /** The version of the mark that the form showed. If the class has another one, the outcome is `conflict`. */
+    base: z.int().min(0).optional(),
+    /** The submission that is graded. By default, the newest. */
+    handIn: id.optional(),
+    /** The marker's name. */
+    by: name.optional(),
   }),
-  z.strictObject({ type: z.literal('read-hand-in'), learner: id, assignment }),
+  z.strictObject({
+    type: z.literal('read-hand-in'),
+    learner: id,
+    assignment,
+    handIn: id.optional(),
+  }),
   /** What the instructor's browser has found in the submission with this id. See the event `rechecked`. */
   z.strictObject({
     type: z.literal('recheck'),
@@ -227,6 +263,7 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
           place: stepKeySchema,
           passed: z.boolean().nullable(),
           found: z.string().max(250),
+          foundIn: translationsSchema.optional(),
         }),
       )
       .max(100),
@@ -253,6 +290,15 @@ export const instructorMessageSchema = z.discriminatedUnion('type', [
     dueAtMs: timeSchema.nullable(),
   }),
   z.strictObject({ type: z.literal('time-zone'), name: timeZoneSchema.refine(isTimeZone) }),
+  /** Counts the results that have arrived so far from when they were done, or takes that back. `null`: for all learners. */
+  z.strictObject({
+    type: z.literal('accept-times'),
+    learner: id.nullable(),
+    assignment,
+    isAccepted: z.boolean(),
+  }),
+  /** Gives each of two learners the work that was done with the other's code. */
+  z.strictObject({ type: z.literal('swap-work'), learner: id, other: id }),
 ]);
 
 /** What only the server's owner may ask for. Each is about the class of the connection. */
@@ -269,7 +315,9 @@ export const ownerMessageSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('copy-assignment'), assignment: assignmentSchema }),
   /** Only for a class without learners and assignments. */
   z.strictObject({ type: z.literal('restore-backup'), text: z.string() }),
-  /** Removes a learner. The result is the text for `move-in`. */
+  /** Moves a learner to the class `to`. */
+  z.strictObject({ type: z.literal('move'), learner: id, to: room }),
+  /** For pages of release 0.4.0. Removes a learner. The result is the text for `move-in`. */
   z.strictObject({ type: z.literal('move-out'), learner: id }),
   z.strictObject({ type: z.literal('move-in'), text: z.string() }),
 ]);
@@ -283,9 +331,11 @@ export type ClientMessage =
   | EntryMessage
   | LearnerMessage
   | InstructorMessage
+  | z.infer<typeof pingSchema>
   | z.infer<typeof requestSchema>;
 /** What a `request` can carry. */
 export type RequestMessage = InstructorMessage | OwnerMessage | LearnerRequest;
+export type Stamp = z.infer<typeof stampSchema>;
 export type Person = z.infer<typeof personSchema>;
 export type Lead = z.infer<typeof leadSchema>;
 export type Settings = z.infer<typeof settingsSchema>;

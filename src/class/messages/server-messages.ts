@@ -111,6 +111,8 @@ export interface ClassSummary {
   readonly title: string;
   readonly isArchived: boolean;
   readonly learnerCount: number;
+  /** Whether it has no name, no learners and no assignments. */
+  readonly isEmpty: boolean;
   readonly platforms: readonly Platform[];
   /** For the class's instructors. It opens no other class. */
   readonly linkToken: string;
@@ -212,6 +214,7 @@ export type ServerMessage =
   | { readonly type: 'room'; readonly room: ClassOverview }
   /** For observers: the join code has changed. */
   | { readonly type: 'code'; readonly code: string }
+  | { readonly type: 'pong'; readonly nowMs: number }
   | { readonly type: 'answered' }
   | { readonly type: 'hint'; readonly hint: HintView }
   /** An instructor asks for a consent. */
@@ -261,6 +264,8 @@ export type Rejection =
   | 'too-fast'
   | 'too-many-assignments'
   | 'too-many-classes'
+  /** The other class of a move has not responded. */
+  | 'unreachable'
   | 'cluster-failed';
 
 export type RefusalReason =

@@ -256,7 +256,7 @@ export class Admission {
       });
       send(connection, { type: 'board', board: this.#class.views.board(false) });
       send(connection, { type: 'saved', versions: versionsOf(learner) });
-      send(connection, { type: 'assignments', assignments: [...state.assignments.values()] });
+      send(connection, { type: 'assignments', assignments: this.#class.views.openAssignments });
       if (hint?.isAccepted === null) send(connection, { type: 'hint', hint });
       if (state.hasCluster) send(connection, { type: 'cluster', isOpen: true });
       if (screens.consentsOf(id).isShared) screens.tellSharing(id);

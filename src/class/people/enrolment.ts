@@ -4,7 +4,7 @@ import { RejectedError } from '../messages/rejected-error.ts';
 import { tellSaved } from '../work/saved-files.ts';
 import { visibleText } from './display-name.ts';
 import { matchRoster } from './match-roster.ts';
-import { remove } from './removal.ts';
+import { remove, unseat } from './removal.ts';
 
 /**
  * Adds the people whom the class does not have yet, so a roster can be imported twice. Locks the class, so that only
@@ -52,11 +52,24 @@ export async function merge(klass: HostedClass, from: string, into: string): Pro
     learner: into,
     from,
     mergedAtMs: klass.ports.clock.nowMs(),
+    retainsVersions: true,
   });
   await handOverNumber(klass, from, into);
   klass.tell.about(into);
   tellSaved(klass, into);
   await remove(klass, from);
+}
+
+/** Gives each of two learners the work that was done under the other's name. Doing it again undoes it. */
+export async function swapWork(klass: HostedClass, learner: string, other: string): Promise<void> {
+  if (learner === other || [learner, other].some((id) => klass.views.learner(id) === undefined))
+    throw new RejectedError('unknown-learner');
+  await klass.record({ type: 'swapped', learner, other });
+  for (const id of [learner, other]) {
+    // Each browser enters again, and learns its name.
+    unseat(klass, id, { type: 'admitted' });
+    klass.tell.about(id);
+  }
 }
 
 /** The duplicate gives up its number first, because a number is unique among removed learners too. */

@@ -1,4 +1,4 @@
-import type { LearnerState } from '../core/class-event.ts';
+import type { Early, LearnerState } from '../core/class-event.ts';
 import { joinSubmissions } from '../work/submission-changes.ts';
 
 /**
@@ -14,6 +14,7 @@ export function joinWork(learner: LearnerState, from: LearnerState): readonly st
     if (both.some((each) => whenPassedAlone(each, stepKey) <= shownAtMs)) forgiven.push(stepKey);
     else helpedAtMs[stepKey] = shownAtMs;
   }
+  joinTimes(learner, from);
   learner.helped = Object.keys(helpedAtMs);
   learner.helpedAtMs = helpedAtMs;
   const passed = [...new Set([...learner.passed, ...from.passed])];
@@ -29,6 +30,23 @@ export function joinWork(learner: LearnerState, from: LearnerState): readonly st
     learner.submissions[id] = joinSubmissions(learner.submissions[id] ?? {}, submission);
   }
   return forgiven;
+}
+
+/** Returns the earliest of the times that two results of one step claim. */
+export function earliest(a: Early | undefined, b: Early): Early {
+  const inOutageAtMs = Math.min(a?.inOutageAtMs ?? never, b.inOutageAtMs ?? never);
+  return {
+    doneAtMs: Math.min(a?.doneAtMs ?? never, b.doneAtMs),
+    ...(inOutageAtMs < never && { inOutageAtMs }),
+  };
+}
+
+function joinTimes(learner: LearnerState, from: LearnerState): void {
+  for (const [stepKey, early] of Object.entries(from.early ?? {}))
+    learner.early = { ...learner.early, [stepKey]: earliest(learner.early?.[stepKey], early) };
+  if (from.redone) learner.redone = { ...from.redone, ...learner.redone };
+  if (from.helpedAgainAtMs)
+    learner.helpedAgainAtMs = { ...from.helpedAgainAtMs, ...learner.helpedAgainAtMs };
 }
 
 const never = Number.POSITIVE_INFINITY;

@@ -1,17 +1,19 @@
 import type { ClassEvent, LearnerState } from '../core/class-event.ts';
 import {
   withChange,
+  withMark,
   withMarks,
   withoutSubmission,
   withRecheck,
+  withVersion,
 } from '../work/submission-changes.ts';
 import { adopt } from '../work/transferred-work.ts';
-import type { Assignment, MarksChoice, StoredBlob } from '../work/work-schemas.ts';
+import { fileVersionsAfter, retainVersions, submittedVersionsOf } from '../work/versions.ts';
+import type { Assignment, MarksChoice, StoredBlob, Submission } from '../work/work-schemas.ts';
 import { joinWork } from './join-work.ts';
+import { check, help, importResults } from './step-changes.ts';
+import { underNameOf } from './swapping.ts';
 
-/** A browser reports its own progress, so every list has a limit. */
-const passedMax = 500;
-const failuresMax = 200;
 const checkIdsMax = 64;
 /** A further sign-in signs out the oldest browser. */
 const devicesMax = 20;
@@ -19,7 +21,16 @@ const devicesMax = 20;
 type LearnerEvent = Extract<ClassEvent, { readonly learner: string }>;
 type WorkEvent = Extract<
   ClassEvent,
-  { readonly type: 'saved' | 'submitted' | 'rechecked' | 'withdrawn' | 'imported' }
+  {
+    readonly type:
+      | 'saved'
+      | 'submitted'
+      | 'version-submitted'
+      | 'marked'
+      | 'rechecked'
+      | 'withdrawn'
+      | 'imported';
+  }
 >;
 type TokenEvent = Extract<ClassEvent, { readonly type: 'signed-in' | 'signed-out' | 'code-reset' }>;
 
@@ -91,16 +102,22 @@ export class Learners {
         this.put({ ...learner, ...tokensAfter(learner, event) });
         return;
       case 'merged':
-        merge(learner, this.get(event.from) ?? learner, event.mergedAtMs === undefined);
+        merge(learner, this.get(event.from) ?? learner, event);
         return;
       case 'moved-in':
         joinWork(learner, event.state);
+        if (event.movedAtMs !== undefined) retainVersions(learner, event.state, event.movedAtMs);
+        return;
+      case 'swapped':
+        this.#swap(learner, this.get(event.other) ?? learner);
         return;
       case 'helped':
-        help(learner, event.place, event.atMs ?? this.#latestMs);
+        help(learner, event.place, event.inOutageAtMs ?? event.atMs ?? this.#latestMs);
         return;
       case 'saved':
       case 'submitted':
+      case 'version-submitted':
+      case 'marked':
       case 'rechecked':
       case 'withdrawn':
       case 'imported':
@@ -109,6 +126,11 @@ export class Learners {
       default:
         change(learner, event);
     }
+  }
+
+  #swap(one: LearnerState, other: LearnerState): void {
+    this.put(underNameOf(one, other));
+    this.put(underNameOf(other, one));
   }
 
   forgetAssignment(id: string): void {
@@ -138,21 +160,33 @@ export class Learners {
   }
 }
 
-/** Returns the learner's edited files and submissions. */
-export function blobsOf({ saved, submissions }: LearnerState): readonly StoredBlob[] {
-  const submitted = Object.values(submissions).flatMap(({ handIn }) => handIn?.blob ?? []);
-  return [...Object.values(saved), ...submitted];
+/** Returns all versions of the learner's edited files and submissions. */
+export function blobsOf({
+  saved,
+  earlierFiles = {},
+  submissions,
+}: LearnerState): readonly StoredBlob[] {
+  const versions = [
+    ...Object.values(earlierFiles).flat(),
+    ...Object.values(submissions).flatMap(submittedVersionsOf),
+  ];
+  return [...Object.values(saved), ...versions.map(({ blob }) => blob)];
 }
 
-function merge(learner: LearnerState, from: LearnerState, isOfEarlierRelease: boolean): void {
+function merge(
+  learner: LearnerState,
+  from: LearnerState,
+  { mergedAtMs, retainsVersions }: ClassEvent & { readonly type: 'merged' },
+): void {
   const own = { ...learner.submissions };
   const forgiven = joinWork(learner, from);
-  if (!isOfEarlierRelease) {
+  if (mergedAtMs !== undefined) {
+    if (retainsVersions) retainVersions(learner, from, mergedAtMs);
     learner.isEnrolled ||= from.isEnrolled;
     return;
   }
   learner.wronglyHelped = [...(learner.wronglyHelped ?? []), ...forgiven];
-  // That release let each field of the learner's submission replace the duplicate's.
+  // Release 0.3.0 let each field of the learner's submission replace the duplicate's.
   for (const [id, other] of Object.entries(from.submissions)) {
     const joined = learner.submissions[id] ?? {};
     learner.submissions[id] = withChange(joined, { ...other, ...own[id] });
@@ -160,33 +194,45 @@ function merge(learner: LearnerState, from: LearnerState, isOfEarlierRelease: bo
 }
 
 function changeWork(learner: LearnerState, event: WorkEvent): void {
-  if (event.type === 'saved') learner.saved[event.lesson] = event.blob;
+  if (event.type === 'saved') save(learner, event);
   else if (event.type === 'imported') importResults(learner, event);
   else {
     const { submissions } = learner;
-    const old = submissions[event.assignment] ?? {};
-    if (event.type === 'submitted') submissions[event.assignment] = withChange(old, event.change);
-    else if (event.type === 'rechecked') submissions[event.assignment] = withRecheck(old, event);
-    else submissions[event.assignment] = withoutSubmission(old, event.atMs);
+    submissions[event.assignment] = submissionAfter(submissions[event.assignment] ?? {}, event);
   }
 }
 
-/** A file's results count like a duplicate's in a merge, so it does not matter when the file is imported. */
-function importResults(
-  learner: LearnerState,
-  { passed, helped, savedAtMs, isMerged }: ClassEvent & { readonly type: 'imported' },
-): void {
-  const blank = { passed: [], passedAtMs: {}, helped: [], helpedAtMs: {}, submissions: {} };
-  const target = isMerged ? { ...learner, ...blank } : learner;
-  for (const stepKey of helped) help(target, stepKey, savedAtMs);
-  for (const stepKey of passed) pass(target, stepKey, savedAtMs);
-  if (isMerged) joinWork(learner, target);
+function submissionAfter(
+  submission: Submission,
+  event: Extract<WorkEvent, { readonly assignment: string }>,
+): Submission {
+  switch (event.type) {
+    case 'submitted':
+      return withChange(submission, event.change);
+    case 'version-submitted':
+      return withVersion(submission, event);
+    case 'marked':
+      return withMark(submission, event);
+    case 'rechecked':
+      return withRecheck(submission, event);
+    case 'withdrawn':
+      return withoutSubmission(submission, event.atMs);
+  }
 }
 
-function pass({ passed, passedAtMs }: LearnerState, stepKey: string, atMs: number): void {
-  if (passed.includes(stepKey) || passedMax <= passed.length) return;
-  passed.push(stepKey);
-  passedAtMs[stepKey] = atMs;
+function save(
+  learner: LearnerState,
+  { lesson, blob, dropped, atMs }: ClassEvent & { readonly type: 'saved' },
+): void {
+  if (dropped !== undefined && learner.saved[lesson] !== undefined)
+    learner.earlierFiles = {
+      ...learner.earlierFiles,
+      [lesson]: fileVersionsAfter(learner, lesson, atMs),
+    };
+  const { earlierFiles = {} } = learner;
+  for (const [id, versions] of dropped?.length ? Object.entries(earlierFiles) : [])
+    earlierFiles[id] = versions.filter((each) => !dropped?.includes(each.blob.id));
+  learner.saved[lesson] = blob;
 }
 
 function tokenHashesOf({ tokenHash, deviceHashes }: LearnerState): readonly string[] {
@@ -259,7 +305,16 @@ function change(
   event: Exclude<
     LearnerEvent,
     | TokenEvent
-    | { readonly type: 'joined' | 'enrolled' | 'left' | 'merged' | 'moved-in' | 'helped' }
+    | {
+        readonly type:
+          | 'joined'
+          | 'enrolled'
+          | 'left'
+          | 'merged'
+          | 'moved-in'
+          | 'swapped'
+          | 'helped';
+      }
     | WorkEvent
   >,
 ): void {
@@ -307,33 +362,5 @@ function change(
     case 'voted':
       learner.vote = { poll: event.poll, choice: event.choice };
       return;
-  }
-}
-
-/** Looking at the solution of a step that is already passed changes nothing. */
-function help(learner: LearnerState, stepKey: string, atMs: number): void {
-  const { passed, helped } = learner;
-  if (passed.includes(stepKey) || helped.includes(stepKey) || passedMax <= helped.length) return;
-  helped.push(stepKey);
-  learner.helpedAtMs = { ...learner.helpedAtMs, [stepKey]: atMs };
-}
-
-function check(learner: LearnerState, event: ClassEvent & { readonly type: 'checked' }): void {
-  const { lesson, step, passed, found, expected } = event;
-  const place = `${lesson}#${step}`;
-  if (passed) {
-    learner.failure = null;
-    pass(learner, place, event.atMs);
-    return;
-  }
-  const isSameStep = learner.failure?.lesson === lesson && learner.failure.step === step;
-  const count = isSameStep ? (learner.failure?.count ?? 0) + 1 : 1;
-  learner.failure = { lesson, step, found, expected, count };
-  const known = learner.failures.find((each) => each.place === place);
-  if (known !== undefined) {
-    known.count += 1;
-    known.found = found;
-  } else if (learner.failures.length < failuresMax) {
-    learner.failures.push({ place, count: 1, found });
   }
 }

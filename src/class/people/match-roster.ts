@@ -1,4 +1,5 @@
 import type { Person } from '../messages/client-messages.ts';
+import { withoutSeparators } from '../roster/headers.ts';
 import { nameKey } from './display-name.ts';
 
 interface Listed {
@@ -22,7 +23,7 @@ export function matchRoster<Learner extends Listed>(
     const at = unmatched.findIndex(({ learner, key }) =>
       id === ''
         ? learner.isEnrolled && key === wanted && !numbers.has(learner.number)
-        : learner.number === id,
+        : learner.number === id || withoutSeparators(learner.number) === id,
     );
     return at < 0 ? undefined : unmatched.splice(at, 1)[0]?.learner;
   });

@@ -1,39 +1,70 @@
 import type { LearnerState } from '../core/class-event.ts';
 import type { HostedClass } from '../core/hosted-class.ts';
+import type { OwnerMessage } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
 import { backUp, checkedBackup, signedOut, storeFiles } from '../work/backup.ts';
+import type { Backup } from '../work/backup-file.ts';
 import { learnerIn, tellSaved } from '../work/saved-files.ts';
 import { adopt, withOrigins } from '../work/transferred-work.ts';
-import type { Assignment } from '../work/work-schemas.ts';
+import { retainVersions } from '../work/versions.ts';
+import { nameKey } from './display-name.ts';
 import { blobsOf } from './learners.ts';
+import { serviceRestart } from './members.ts';
 import { remove, restore } from './removal.ts';
 
-// Another server may lead the other class, so the owner's page carries the learner over as a backup of one person.
-// The old class keeps the learner as removed. A move that fails halfway therefore loses nothing.
+// Another server may lead the other class, so a learner travels as a backup of one person. The old class removes the
+// learner only when the new one has stored everything. After a crash in between, both have the learner.
 
-/** Removes the learner first, so that no later work is left behind. Call it in the class's turn. */
+/**
+ * Moves a learner to another class. Rejects with RejectedError, and then nothing has changed here. It must not hold the
+ * class's turn while it waits, because the other class may be moving a learner to this one.
+ */
+export async function move(
+  klass: HostedClass,
+  { learner: id, to }: OwnerMessage & { readonly type: 'move' },
+): Promise<void> {
+  const { address, host } = klass.ports;
+  if (to === address.room || host.classCount <= to) throw new RejectedError('invalid');
+  if (klass.views.learner(id)?.isWaiting !== false) throw new RejectedError('unknown-learner');
+  if (klass.moves.has(id)) throw new RejectedError('conflict');
+  const moving = klass
+    .inTurn(() => backUp(klass, [learnerIn(klass, id)]))
+    .then((backup) => host.moveIn(to, backup))
+    .then(() => remove(klass, id, { isMoved: true }))
+    .finally(() => klass.moves.delete(id));
+  klass.moves.set(
+    id,
+    moving.catch(() => undefined),
+  );
+  await moving;
+}
+
+/** The first half of a move by a page of release 0.4.0, which may still undo it. Call it in the class's turn. */
 export async function moveOut(klass: HostedClass, id: string): Promise<string> {
   if (learnerIn(klass, id).isWaiting) throw new RejectedError('unknown-learner');
+  // The browsers learn the outcome when they reconnect.
+  for (const connection of klass.members.of(id)) {
+    klass.members.change(connection);
+    connection.peer.close(serviceRestart, 'the learner is being moved');
+  }
   await remove(klass, id, { isMoved: true });
   return await backUp(klass, [learnerIn(klass, id)]);
 }
 
-/** Adds the learner, or adds the work to the learner with the same student number. Call it in the class's turn. */
+/** Adds the learner, or adds the work to the learner with the same number and name. Call it in the class's turn. */
 export async function moveIn(klass: HostedClass, text: string): Promise<void> {
   const backup = checkedBackup(text);
   const [moved, ...others] = backup.learners;
   if (moved === undefined || 0 < others.length) throw new RejectedError('invalid');
   const { learners, settings } = klass.state;
-  const known =
-    learners.get(moved.id) ??
-    [...learners.all].find(({ number }) => number !== '' && number === moved.number);
+  const known = entryOf(klass, moved);
   const isFull =
     Math.min(settings.learnersMax, klass.options.learnersMax) <= learners.present.length;
   if (isFull && known?.isRemoved !== false) throw new RejectedError('full');
   await storeFiles(klass, backup);
   // A learner who comes back brings a newer version of what this class has kept.
   const isBack = known?.id === moved.id && known.isRemoved;
-  const brought = submissionsHere(klass, signedOut(moved), backup.assignments);
+  const brought = submissionsHere(klass, signedOut(moved), backup);
   const state = {
     ...signedOut(moved),
     ...userStemHere(klass, moved),
@@ -45,18 +76,35 @@ export async function moveIn(klass: HostedClass, text: string): Promise<void> {
   };
   const blobs = [state, ...(known ? [known] : [])].flatMap(blobsOf);
   const { id } = known ?? moved;
+  const movedAtMs = klass.ports.clock.nowMs();
   // If the other roster had its own entry, the learner comes back with another id, but still with the newer work.
   if (known?.isRemoved && known.isMoved && !isBack) {
     const saved = { ...known.saved, ...state.saved };
     const submissions = { ...known.submissions, ...state.submissions };
-    await klass.record({ type: 'learner', state: { ...known, saved, submissions } });
+    const updated = { ...known, saved, submissions };
+    retainVersions(updated, known, movedAtMs);
+    await klass.record({ type: 'learner', state: updated });
   }
   await klass.record(
-    known && !isBack ? { type: 'moved-in', learner: id, state } : { type: 'learner', state },
+    known && !isBack
+      ? { type: 'moved-in', learner: id, state, movedAtMs }
+      : { type: 'learner', state },
   );
   await restore(klass, id);
   tellSaved(klass, id);
   await klass.files.dropUnused(blobs);
+}
+
+/** Returns this class's entry for the person. Rosters may be numbered per class, so a number alone proves nothing. */
+function entryOf(
+  { state: { learners } }: HostedClass,
+  moved: LearnerState,
+): LearnerState | undefined {
+  const numbered = [...learners.all].find(({ number }) => number !== '' && number === moved.number);
+  const known = learners.get(moved.id);
+  if (numbered && numbered !== known && nameKey(numbered.name) !== nameKey(moved.name))
+    throw new RejectedError('number-taken');
+  return known ?? numbered;
 }
 
 /** Adds this class's work on the assignments that the other class has deleted meanwhile. */
@@ -84,9 +132,9 @@ function userStemHere({ state }: HostedClass, moved: LearnerState): { readonly u
 function submissionsHere(
   { state }: HostedClass,
   learner: LearnerState,
-  theirs: readonly Assignment[],
+  { assignments, published = {} }: Backup,
 ): LearnerState['submissions'] {
-  const brought = withOrigins(learner, theirs);
+  const brought = withOrigins(learner, assignments, published);
   const ours = [...state.assignments.values()];
   // A copy takes its work before another assignment of the same title can.
   const copies = ours.filter(({ id }) => Object.hasOwn(brought, id));

@@ -30,9 +30,9 @@ export class PersonalCodes {
     return code;
   }
 
-  #derive({ id, codeEpoch, restoredCode }: LearnerState): string {
+  #derive({ id, codeId = id, codeEpoch, restoredCode }: LearnerState): string {
     if (restoredCode !== undefined) return tokenFor(this.#classNumber, restoredCode);
-    const bytes = hmac(sha256, this.#key, utf8.encode(`personal code ${id} ${codeEpoch}`));
+    const bytes = hmac(sha256, this.#key, utf8.encode(`personal code ${codeId} ${codeEpoch}`));
     return tokenFor(this.#classNumber, personalCodeFrom(bytes));
   }
 }

@@ -1,4 +1,5 @@
 import type { Delivery, Grade } from '../grades/grade.ts';
+import { hasWork } from '../grades/grade-words.ts';
 import { hashOf } from '../people/secrets.ts';
 import type { Activity, Assignment, Submission } from '../work/work-schemas.ts';
 import type { Score } from './platform-schemas.ts';
@@ -26,6 +27,7 @@ export function scoreFor(
   assignment: Assignment,
 ): Score | undefined {
   const { points, comment, handIn, sources, workedAtMs } = grade;
+  const chosen = grade.earlierHandIns?.find(({ id }) => id === grade.chosenHandIn);
   const isNewAttempt = handIn !== null && handIn.id !== activity.attempt;
   const isCurrent = !isNewAttempt && activity.delivered === scoreKeyOf(grade, assignment);
   if (assignment.isHidden || isCurrent || !(hasWork(grade) || activity.delivered)) return undefined;
@@ -36,12 +38,8 @@ export function scoreFor(
     isCommentNew: !activity.delivered?.endsWith(commentKeyOf(comment)),
     isNewAttempt,
     isComplete: handIn !== null || grade.isOverridden || sources.every(Boolean),
-    submittedAtMs: handIn?.atMs ?? (workedAtMs || undefined),
+    submittedAtMs: (chosen ?? handIn)?.atMs ?? (workedAtMs || undefined),
   };
-}
-
-function hasWork({ sources, handIn, isOverridden }: Grade): boolean {
-  return sources.some(Boolean) || handIn !== null || isOverridden;
 }
 
 export function deliveryOf(

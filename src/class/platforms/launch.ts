@@ -34,7 +34,8 @@ export async function launch(
 ): Promise<LaunchedLearner | undefined> {
   const assignment = assignmentWithKey(klass, given.key);
   if (assignment === undefined) return undefined;
-  if (klass.state.isArchived) throw new RejectedError('unknown-assignment');
+  if (klass.state.isArchived || !klass.views.openAssignments.includes(assignment))
+    throw new RejectedError('unknown-assignment');
   const learner = await findOrEnrol(klass, given);
   const token = klass.newToken();
   await klass.record({
@@ -53,8 +54,7 @@ export async function launch(
     const change = { activities: [...known, { link }].slice(-activitiesMax) };
     await klass.record({ type: 'submitted', learner, assignment: assignment.id, change });
     // The grades of the others are now missing from the platform.
-    if (isFirst)
-      klass.members.tell('instructor', { type: 'learners', learners: klass.views.learners() });
+    if (isFirst) klass.tell.learners();
   }
   klass.tell.about(learner);
   return { token, assignment: assignment.id, lesson: assignment.steps[0]?.split('#')[0] ?? '' };

@@ -40,5 +40,12 @@ export function isHeader(row: Row): boolean {
 }
 
 export function isStudentNumber(cell: string): boolean {
-  return /^['#]?[a-z_-]*\d[\w./+-]*$/i.test(cell.normalize('NFKC'));
+  return /^['#]?[a-z_-]*\d[\w./+-]*$/i.test(withoutSeparators(cell.normalize('NFKC')));
+}
+
+/** Undoes the thousands separators that a spreadsheet has put into a number. One dot may be a decimal point. */
+export function withoutSeparators(cell: string): string {
+  return /^[1-9]\d{0,2}((,\d{3})+|(['’ .]\d{3}){2,})$/.test(cell)
+    ? cell.replaceAll(/\D/g, '')
+    : cell;
 }

@@ -237,3 +237,14 @@ test('reads Windows-1252 with signs in a grade column', async () => {
   const roster = await read(Buffer.from(text, 'latin1'));
   expect(roster.people.map(({ name }) => name)).toEqual(['Jürgen', 'Ann']);
 });
+
+test('student numbers lose the thousands separators of a spreadsheet', () => {
+  const rows = [
+    ['Student ID', 'Name'],
+    ['2,024,001', 'Ada'],
+    ['2.024.002', 'Bo'],
+    ['12.345', 'Cy'],
+  ];
+  const { people } = readRoster([{ name: 'A', rows }]);
+  expect(people.map(({ id }) => id)).toEqual(['2024001', '2024002', '12.345']);
+});

@@ -1,5 +1,12 @@
 import type { Person } from '../messages/client-messages.ts';
-import { columnsNamed, headers, isHeader, isStudentNumber, type Row } from './headers.ts';
+import {
+  columnsNamed,
+  headers,
+  isHeader,
+  isStudentNumber,
+  type Row,
+  withoutSeparators,
+} from './headers.ts';
 import { type Layout, layoutsOf } from './layout.ts';
 import { RosterError } from './roster-error.ts';
 import type { Sheet } from './sheets.ts';
@@ -133,8 +140,7 @@ function rowsOf(sheets: readonly Sheet[], { sheet }: RosterChoice): readonly Row
 
 function personIn(row: Row, layout: Layout): Person | undefined {
   // Brightspace writes # before its ids.
-  const id = (row[layout.id] ?? '')
-    .normalize('NFKC')
+  const id = withoutSeparators((row[layout.id] ?? '').normalize('NFKC'))
     .replace(formulaError, '')
     .replace(/^['#]/, '')
     .replace(/^(\d+)\.0$/, '$1');

@@ -165,3 +165,40 @@ test('after a restart, the terminal’s link of a class is the one that has repl
     expect(received[0]?.type).toBe('teaching');
   }
 });
+
+test('a learner moves to a class that another server leads, and its refusal comes back', async () => {
+  const kafka = await startKafka();
+  onTestFinished(() => kafka.stop());
+  const token = 'the secret of both servers';
+  const servers = [new ServedClass(), new ServedClass()];
+  for (const served of servers) {
+    await served.listen();
+    const { bootstrapServers } = kafka;
+    await served.start({
+      shared: { bootstrapServers, url: served.origin, secret: token, initialClassCount: 2 },
+    });
+  }
+  const teach = (room: number) =>
+    servers[0]!.enter({ type: 'teach', token, seat: 's', name: '', room });
+  const learnersIn = async (room: number) => {
+    const page = await teach(room);
+    await page.until(() => page.isIn);
+    return page.received.find((each) => each.type === 'teaching')!.learners;
+  };
+  const people = [
+    { id: '1', name: 'Ada' },
+    { id: '2', name: 'Bo' },
+  ];
+  await (await teach(0)).insist({ type: 'enrol', people });
+  await (await teach(1)).insist({ type: 'enrol', people: [{ id: '2', name: 'Cy' }] });
+  const owner = await servers[0]!.enter({ type: 'own', token, room: 0 });
+  const outcomes = [];
+  for (const { id } of await learnersIn(0))
+    outcomes.push(await owner.ask({ type: 'move', learner: id, to: 1 }));
+  expect(outcomes).toEqual(['stored', 'number-taken']);
+  expect([await learnersIn(0), await learnersIn(1)]).toMatchObject([
+    [{ name: 'Bo' }],
+    [{ name: 'Cy' }, { name: 'Ada' }],
+  ]);
+  for (const served of servers) await served.stop();
+});

@@ -18,6 +18,7 @@ import { BridgedCluster } from './class-cluster.ts';
 import { ClassroomSockets } from './classroom-sockets.ts';
 import { serveLti } from './lti/lti-routes.ts';
 import type { LtiTool } from './lti/lti-tool.ts';
+import { moveToServer } from './move-to-server.ts';
 
 export interface ClassroomServerOptions {
   /** The folder for the instructor's token. Also holds the events if there is no `shared`. */
@@ -101,7 +102,7 @@ export async function openClassroom(
   const warn = (message: string) => void process.stderr.write(`${message}\n`);
   const { tool, sendScore } = ltiIn(folder);
   const rooms = await Classes.open(
-    { ...ports, clusterOf, warn, sendScore },
+    { ...ports, clusterOf, warn, sendScore, moveInAt: moveToServer(secret) },
     {
       bootstrapServers: shared?.bootstrapServers ?? kafka?.bootstrapServers ?? '',
       topic: 'classroom',
@@ -183,7 +184,9 @@ export async function readClusterConfig(path: string): Promise<ClassBrokers> {
 async function readOrMakeToken(path: string, newToken: () => string): Promise<string> {
   try {
     return (await readFile(path, 'utf8')).trim();
-  } catch {
+  } catch (error) {
+    // A new token would change every link and personal code.
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
     const token = newToken();
     await writeFile(path, `${token}\n`, { mode: 0o600 });
     return token;

@@ -9,6 +9,8 @@ import { ConfigAdmin } from '../../kafka/client/admin/config-admin.ts';
 import { startKafka } from '../../kafka/embedded/start-kafka.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
 import { resultsOf, toCsv } from '../grades/class-results.ts';
+import { gradebookCsv } from '../grades/gradebook-files.ts';
+import { canvasGradebook } from '../grades/platform-gradebooks.ts';
 import type { LearnerView } from '../messages/server-messages.ts';
 import { classBootstrap } from '../testing/cluster-class.ts';
 import { ServedClass } from '../testing/served-class.ts';
@@ -49,7 +51,9 @@ test('a class of release 999e0cc opens whole after 60 days, and its links work',
     name: '',
   });
   const { learners } = instructor.received.find((each) => each.type === 'teaching')!;
-  expect(toCsv(resultsOf(learners))).toBe(readFileSync(join(stored, 'expected.csv'), 'utf8'));
+  // That release had the first five columns.
+  const rows = parseCsv(toCsv(resultsOf(learners)), { typeInference: false });
+  expect(rows.map((row) => row.slice(0, 5))).toEqual(rowsIn(join(stored, 'expected.csv')));
   expect(learners.find(({ name }) => name === '王伟')).toMatchObject({
     question: { text: '日志在哪里? Where is the log?' },
     failure: { step: 'write', count: 1 },
@@ -92,8 +96,12 @@ function totalsOf(learners: readonly LearnerView[]): Record<string, number> {
   );
 }
 
+function rowsIn(path: string) {
+  return parseCsv(readFileSync(path, 'utf8'), { typeInference: false });
+}
+
 function totalsIn(gradebook: string): Record<string, number> {
-  const [, ...rows] = parseCsv(readFileSync(gradebook, 'utf8'), { typeInference: false });
+  const [, ...rows] = rowsIn(gradebook);
   return Object.fromEntries(rows.map(([number, , total]) => [number, Number(total)]));
 }
 
@@ -139,4 +147,47 @@ test('a backup and a submission file of release f787ccfa open', async () => {
   expect(waiting.map(({ name }) => name)).toEqual(['Nora Quill', '=1+1']);
   const submission = readHomeworkFile(readFileSync(join(stored, 'hand-in-pia.json'), 'utf8'));
   expect(submission).toMatchObject({ number: '0041600', name: 'Pia Lindqvist' });
+});
+
+test('the classes and the backup of release aae22b18 keep their grades, files and codes', async () => {
+  const served = new ServedClass();
+  const stored = unpack(served.folder, 'aae22b18');
+  await served.start({ folder: join(stored, 'data') });
+  const open = async (token: string) => {
+    const instructor = await served.enter({ type: 'teach', token, seat: 's', name: '' });
+    return { instructor, ...instructor.received.find((each) => each.type === 'teaching')! };
+  };
+  const monday = await open('f02136408e0f4b2b0b5f429d448d5cd3');
+  const thursday = await open('1.fad0892789f433c54addababc0d29fb5');
+  expect(totalsOf(monday.learners)).toEqual(totalsIn(join(stored, 'expected-monday.csv')));
+  expect(totalsOf(thursday.learners)).toEqual(totalsIn(join(stored, 'expected-thursday.csv')));
+  const learners = monday.learners.toSorted((a, b) => Number(a.number) - Number(b.number));
+  expect(gradebookCsv(canvasGradebook(learners, monday.room.assignments))).toBe(
+    readFileSync(join(stored, 'expected-canvas.csv'), 'utf8'),
+  );
+  expect(JSON.stringify(learners)).not.toContain('corrections');
+  expect(thursday.learners.find(({ name }) => name === 'Wren Adair')?.transferred).toMatchObject([
+    { points: 10 },
+  ]);
+
+  // The first write retains what that release has stored.
+  const nora = await served.enter({ type: 'sign-in', code: 'GDUZ-HXVB-TZ93' });
+  const lesson = '04-streams/08-beyond';
+  const { version } = (await nora.ask({ type: 'read-files', lesson })) as { version: string };
+  await nora.ask({ type: 'save-files', lesson, base: version, files: {} });
+  expect(JSON.stringify(await nora.ask({ type: 'read-files', lesson, version }))).toContain(
+    'long-words',
+  );
+  const pia = learners.find(({ name }) => name === 'Pia Lindqvist')!;
+  const work = { learner: pia.id, assignment: pia.grades[1]!.assignment };
+  await monday.instructor.ask({ type: 'grade', ...work, base: 0, points: 19, comment: '' });
+  expect(
+    monday.instructor.received.findLast((each) => each.type === 'learner')?.learner.grades[1],
+  ).toMatchObject({ points: 19, earlierMarks: [{ points: 18 }] });
+  await served.stop();
+
+  const klass = await TestClass.open();
+  const text = readFileSync(join(stored, 'backup-monday.json'), 'utf8');
+  await (await klass.own()).ask({ type: 'restore-backup', text });
+  expect(totalsOf((await klass.teach()).last('teaching')!.learners)).toEqual(totalsOf(learners));
 });

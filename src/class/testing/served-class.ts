@@ -35,10 +35,14 @@ export class ServedClass {
   /** A second start uses the same port and folder. */
   async start(options: Partial<ClassroomServerOptions> = {}): Promise<RunningClassroom> {
     this.#classroom = await openClassroom(this.#server, { folder: this.folder, ...options });
+    await this.listen();
+    return this.#classroom;
+  }
+
+  async listen(): Promise<void> {
     if (!this.#server.listening)
       await once(this.#server.listen(this.port, '127.0.0.1'), 'listening');
     this.port = (this.#server.address() as AddressInfo).port;
-    return this.#classroom;
   }
 
   async stop(): Promise<void> {

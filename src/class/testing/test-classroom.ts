@@ -7,6 +7,7 @@ import type { ClassEvent, EventLog } from '../core/class-event.ts';
 import type { ClassCluster, ClassLearner, ClassOptions } from '../core/class-ports.ts';
 import type { ClientMessage, RequestMessage } from '../messages/client-messages.ts';
 import { framesOf } from '../messages/long-message.ts';
+import { RejectedError } from '../messages/rejected-error.ts';
 import type { ServerMessage } from '../messages/server-messages.ts';
 import type { GradeLink, Score } from '../platforms/platform-schemas.ts';
 import type { BlobStore, StoredBlob } from '../work/work-schemas.ts';
@@ -96,6 +97,8 @@ export class TestClass {
   sendScore: (score: Score, link: GradeLink) => Promise<void> = () =>
     Promise.reject(new Error('HTTP 503'));
   readonly classroom: Classroom;
+  /** The server's class 1. */
+  neighbour: TestClass | undefined;
 
   private constructor(
     log: EventLog,
@@ -109,7 +112,11 @@ export class TestClass {
     const { scheduler, cluster } = this;
     const address = { room: 0, initialClassCount: 1 };
     const host = {
-      classCount: 1,
+      classCount: 2,
+      moveIn: async (_: number, backup: string) => {
+        if (this.neighbour === undefined) throw new RejectedError('unreachable');
+        await this.neighbour.classroom.moveIn(backup);
+      },
       addClass: () => Promise.resolve(1),
       sendScore: (link: GradeLink, score: Score) => this.sendScore(score, link),
     };

@@ -9,7 +9,13 @@ import { isTimeZone } from '../grades/days-late.ts';
 import { settingsSchema } from '../messages/client-messages.ts';
 import { blobsOf } from '../people/learners.ts';
 import { assignmentsMax, jsonBytes, submissionBytesMax } from './work-limits.ts';
-import { assignmentSchema, filesSchema, submittedFilesSchema } from './work-schemas.ts';
+import {
+  assignmentIdSchema,
+  assignmentSchema,
+  filesSchema,
+  submittedFilesSchema,
+  timeSchema,
+} from './work-schemas.ts';
 
 const format = 'brokerlab-class-backup';
 
@@ -19,6 +25,8 @@ const backupSchema = z.strictObject({
   settings: settingsSchema,
   zone: zoneSchema.refine(({ name }) => isTimeZone(name)).optional(),
   assignments: z.array(assignmentSchema).max(assignmentsMax),
+  /** See `ClassState.published`. */
+  published: z.record(assignmentIdSchema, timeSchema).optional(),
   learners: z
     .array(
       learnerSchema.extend({

@@ -75,7 +75,7 @@ test('the backup of a restored class has the same content', async () => {
 
 test('a class stays archived until all of it is restored, so a crash shows no half class', async () => {
   const { log } = await restore((await openClass()).backup);
-  expect([log.events[1], log.events.at(-1)]).toMatchObject([
+  expect([log.events[1], log.events.findLast(({ type }) => type !== 'running')]).toMatchObject([
     { type: 'archived', isArchived: true },
     { type: 'archived', isArchived: false },
   ]);

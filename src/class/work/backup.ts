@@ -10,13 +10,13 @@ import type { StoredBlob } from './work-schemas.ts';
 
 /**
  * Returns the class as the text of a file, by default with all learners. It holds their personal codes, but no token.
- * Call it in the class's turn.
+ * Leaves out the earlier versions of edited files if it would be too large with them. Call it in the class's turn.
  */
 export async function backUp(
   klass: HostedClass,
   chosen: Iterable<LearnerState> = klass.state.learners.all,
 ): Promise<string> {
-  const { title, isLocked, settings, zone, assignments } = klass.state;
+  const { title, isLocked, settings, zone, assignments, published } = klass.state;
   // A copy, because results arrive while the files are read.
   const learners: Backup['learners'] = JSON.parse(
     JSON.stringify(
@@ -26,9 +26,9 @@ export async function backUp(
       })),
     ),
   );
+  if (isTooLarge(learners)) for (const learner of learners) delete learner.earlierFiles;
+  if (isTooLarge(learners)) throw new RejectedError('too-large');
   const stored = learners.flatMap(blobsOf);
-  const bytes = stored.reduce((sum, each) => sum + each.bytes + 64, jsonBytes(learners) + 2 ** 21);
-  if (backupBytesMax < bytes) throw new RejectedError('too-large');
   const blobs: Backup['blobs'] = {};
   for (const blob of stored)
     blobs[blob.id] = (await readBlob(klass, blob)) as Backup['blobs'][string];
@@ -38,9 +38,18 @@ export async function backUp(
     settings,
     ...(zone && { zone }),
     assignments: [...assignments.values()],
+    published: Object.fromEntries(published),
     learners,
     blobs,
   });
+}
+
+function isTooLarge(learners: Backup['learners']): boolean {
+  const blobs = learners.flatMap(blobsOf);
+  return (
+    backupBytesMax <
+    blobs.reduce((sum, each) => sum + each.bytes + 64, jsonBytes(learners) + 2 ** 21)
+  );
 }
 
 /** Also forgets where grades go. A forged backup could otherwise make the server send a platform's token anywhere. */
@@ -61,14 +70,15 @@ export async function restoreBackup(klass: HostedClass, text: string): Promise<v
   if (0 < klass.state.learners.size + klass.state.assignments.size)
     throw new RejectedError('conflict');
   const backup = checkedBackup(text);
-  const { title, isLocked, settings, zone, assignments, learners } = backup;
+  const { title, isLocked, settings, zone, assignments, published, learners } = backup;
   await storeFiles(klass, backup);
   // After a crash, half a class stays archived and without a name.
   await klass.record({ type: 'archived', isArchived: true });
   await klass.record({ type: 'locked', isLocked });
   await klass.record({ type: 'settings', settings });
   if (zone) await klass.record({ type: 'zoned', zone });
-  for (const assignment of assignments) await klass.record({ type: 'assigned', assignment });
+  for (const assignment of assignments)
+    await klass.record({ type: 'assigned', assignment, publishedAtMs: published?.[assignment.id] });
   // A restore counts as activity. The learners of an old backup would otherwise expire within an hour.
   const seenAtMs = klass.ports.clock.nowMs();
   await Promise.all(
@@ -78,6 +88,8 @@ export async function restoreBackup(klass: HostedClass, text: string): Promise<v
   );
   await klass.record({ type: 'titled', title });
   await klass.record({ type: 'archived', isArchived: false });
+  klass.tell.assignments();
+  klass.tell.board();
 }
 
 /** Stores the files of a backup in this class, and makes its learners point to them. */
@@ -88,6 +100,12 @@ export async function storeFiles(klass: HostedClass, { learners, blobs }: Backup
       moved.get(blob.id) ?? (await klass.ports.blobs.put(JSON.stringify(blobs[blob.id])));
     moved.set(blob.id, stored);
     Object.assign(blob, stored);
+  }
+  const renamed = (id: string) => moved.get(id)?.id ?? id;
+  for (const submission of learners.flatMap(({ submissions }) => Object.values(submissions))) {
+    submission.chosenHandIn &&= renamed(submission.chosenHandIn);
+    for (const { marker } of [submission, ...(submission.earlierMarks ?? [])])
+      if (marker?.handIn) marker.handIn = renamed(marker.handIn);
   }
 }
 

@@ -3,6 +3,8 @@ import type { ClassEvent, LearnerState } from '../core/class-event.ts';
 import type { HostedClass } from '../core/hosted-class.ts';
 import type { LearnerRequest } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
+import type { blobsOf } from '../people/learners.ts';
+import { fileBlobsOf, filesToDrop } from './versions.ts';
 import { jsonBytes, learnerBytesMax, lessonBytesMax, savedLessonsMax } from './work-limits.ts';
 import type { StoredBlob } from './work-schemas.ts';
 
@@ -11,6 +13,20 @@ export interface SavedLesson {
   /** Null if the class has none. */
   readonly version: string | null;
   readonly files: SavedFiles;
+}
+
+export interface EarlierVersion {
+  readonly version: string;
+  readonly replacedAtMs: number;
+}
+
+/** What stores a new blob. */
+interface BlobChange {
+  readonly events: readonly ClassEvent[];
+  /** The versions that give way to it. */
+  readonly dropped: readonly StoredBlob[];
+  /** Returns a learner's blobs that may be among those. By default, all. */
+  readonly among?: typeof blobsOf;
 }
 
 /** Returns the version of the learner's files, by lesson. */
@@ -38,39 +54,48 @@ export async function readBlob(klass: HostedClass, blob: StoredBlob | undefined)
   return JSON.parse(text);
 }
 
-/**
- * Stores files, and then the events that point to them. `eventsFor` sees the newest state and may still throw
- * RejectedError. It also returns the blob that the new one replaces.
- */
+/** Stores files, and then the events that point to them. `changeFor` sees the newest state and may still throw RejectedError. */
 export async function storeBlob(
   klass: HostedClass,
   files: unknown,
-  eventsFor: (blob: StoredBlob) => readonly [StoredBlob | undefined, ...ClassEvent[]],
+  changeFor: (blob: StoredBlob) => BlobChange,
 ): Promise<StoredBlob> {
   const blob = await klass.ports.blobs.put(JSON.stringify(files));
-  const replaced = await klass
+  const { dropped, among } = await klass
     .inTurn(async () => {
-      const [old, ...events] = eventsFor(blob);
-      for (const event of events) await klass.record(event);
-      return old;
+      const change = changeFor(blob);
+      for (const event of change.events) await klass.record(event);
+      return change;
     })
     .catch(async (error: unknown) => {
       // After other errors, the events may be in the log.
-      if (error instanceof RejectedError) await klass.files.dropUnused([blob]);
+      if (error instanceof RejectedError) await klass.ports.blobs.delete(blob);
       throw error;
     });
-  if (replaced !== undefined) await klass.files.dropUnused([replaced]);
+  await klass.files.dropUnused(dropped, among);
   return blob;
 }
 
 export async function readFiles(
   klass: HostedClass,
+  id: string,
+  { lesson, version }: LearnerRequest & { readonly type: 'read-files' },
+): Promise<SavedLesson> {
+  const learner = learnerIn(klass, id);
+  const wanted = version ?? learner.saved[lesson]?.id ?? null;
+  const blob = fileBlobsOf(learner, lesson).find((each) => each.id === wanted);
+  klass.files.spend(id, (blob?.bytes ?? 0) / 4);
+  const files = wanted === null ? {} : ((await readBlob(klass, blob)) as SavedFiles);
+  return { version: wanted, files };
+}
+
+export function listVersions(
+  klass: HostedClass,
   learner: string,
   lesson: string,
-): Promise<SavedLesson> {
-  const blob = learnerIn(klass, learner).saved[lesson];
-  if (blob === undefined) return { version: null, files: {} };
-  return { version: blob.id, files: (await readBlob(klass, blob)) as SavedFiles };
+): readonly EarlierVersion[] {
+  const versions = learnerIn(klass, learner).earlierFiles?.[lesson] ?? [];
+  return versions.map(({ blob, replacedAtMs }) => ({ version: blob.id, replacedAtMs })).reverse();
 }
 
 /**
@@ -90,15 +115,22 @@ export async function saveFiles(
     const total = kept.reduce((sum, each) => sum + each.bytes, bytes);
     if (lessonBytesMax < bytes || learnerBytesMax < total || savedLessonsMax <= kept.length)
       throw new RejectedError('too-large');
-    return old;
   };
   check();
   klass.files.spend(learner, bytes);
   const atMs = klass.ports.clock.nowMs();
-  const { id } = await storeBlob(klass, files, (blob) => [
-    check(),
-    { type: 'saved', learner, lesson, blob, atMs },
-  ]);
+  const { id } = await storeBlob(klass, files, (blob) => {
+    check();
+    const versions = filesToDrop(learnerIn(klass, learner), lesson, atMs);
+    const dropped = versions.map((each) => each.blob);
+    return {
+      events: [
+        { type: 'saved', learner, lesson, blob, dropped: dropped.map((each) => each.id), atMs },
+      ],
+      dropped,
+      among: (other) => versions.flatMap((each) => fileBlobsOf(other, each.lesson)),
+    };
+  });
   tellSaved(klass, learner);
   return id;
 }

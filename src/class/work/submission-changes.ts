@@ -1,9 +1,11 @@
 import type { ClassEvent } from '../core/class-event.ts';
 import { roundPoints } from '../grades/round-points.ts';
+import { marksOf, retainedMarks, submittedVersionsOf } from './versions.ts';
 import type { MarksChoice, Submission } from './work-schemas.ts';
 
 // How events change a submission. A failed re-check stands until a later one passes.
 
+type EventOf<T> = Extract<ClassEvent, { readonly type: T }>;
 type Rechecks = NonNullable<Submission['rechecks']>;
 
 /** Returns the failures, which outlast the submission that they were found in. */
@@ -36,16 +38,74 @@ export function withChange(submission: Submission, given: Submission): Submissio
   return { ...kept, ...change, rechecks: asEarlier(submission.rechecks ?? {}) };
 }
 
+export function withVersion(
+  submission: Submission,
+  { version, dropped }: EventOf<'version-submitted'>,
+): Submission {
+  const { chosenHandIn, resentAtMs, ...rest } = submission;
+  const earlierHandIns = submittedVersionsOf(submission).filter(
+    ({ blob }) => !dropped.includes(blob.id),
+  );
+  // Release 0.4.0 made a re-checked step as late as the submission. A new one must not make it later.
+  const rechecks = Object.entries(submission.rechecks ?? {}).map(([stepKey, each]) => [
+    stepKey,
+    { repairedAtMs: submission.handIn?.atMs ?? 0, ...each },
+  ]);
+  return withChange(
+    { ...rest, earlierHandIns, rechecks: Object.fromEntries(rechecks) },
+    { handIn: version },
+  );
+}
+
+/** Makes the current mark an earlier one. */
+function beforeNewMark(submission: Submission): Submission {
+  const markVersion = (submission.markVersion ?? 0) + 1;
+  return { ...submission, markVersion, earlierMarks: retainedMarks(marksOf(submission)) };
+}
+
+export function withMark(
+  submission: Submission,
+  { points, comment, marker }: EventOf<'marked'>,
+): Submission {
+  const chosenHandIn = marker.handIn === submission.handIn?.blob.id ? undefined : marker.handIn;
+  const next = {
+    ...beforeNewMark(submission),
+    points,
+    comment,
+    marker,
+    chosenHandIn,
+    isMarkOld: false,
+  };
+  if (chosenHandIn === submission.chosenHandIn) return next;
+  return { ...next, rechecks: asEarlier(submission.rechecks ?? {}) };
+}
+
+/** A Re-check that passes never lowers a grade. Only a program that repairs a failure is as late as its submission. */
+function repairTimeOf(
+  before: Rechecks[string] | undefined,
+  submittedAtMs: number,
+): number | undefined {
+  if (before?.passed) return before.repairedAtMs;
+  return before?.isEarlier ? submittedAtMs : (before?.repairedAtMs ?? 0);
+}
+
 export function withRecheck(
   submission: Submission,
-  { results, superseded }: Extract<ClassEvent, { readonly type: 'rechecked' }>,
+  { results, superseded, submittedAtMs }: EventOf<'rechecked'>,
 ): Submission {
   const rechecks = { ...submission.rechecks };
   const unchecked: string[] = [];
   for (const stepKey of superseded) delete rechecks[stepKey];
-  for (const { place, passed, found } of results) {
+  for (const { place, passed, ...findings } of results) {
+    const repairedAtMs =
+      submittedAtMs === undefined ? undefined : repairTimeOf(rechecks[place], submittedAtMs);
     if (passed === null) unchecked.push(place);
-    else rechecks[place] = { passed, found };
+    else
+      rechecks[place] = {
+        passed,
+        ...findings,
+        ...(repairedAtMs !== undefined && { repairedAtMs }),
+      };
   }
   const wasRechecked = submission.wasRechecked === true || unchecked.length < results.length;
   return { ...submission, rechecks, unchecked, wasRechecked };
@@ -60,7 +120,7 @@ export function withoutSubmission(submission: Submission, withdrawnAtMs: number)
 export function withMarks(submission: Submission, choice: MarksChoice, factor: number): Submission {
   if (typeof submission.points !== 'number' || choice === 'keep') return submission;
   const points = choice === 'clear' ? null : roundPoints(submission.points * factor);
-  return { ...submission, points };
+  return points === submission.points ? submission : { ...beforeNewMark(submission), points };
 }
 
 /** Joins two submissions of one person. The submission, mark and comment of `own` win. The failures of both stand. */
@@ -75,6 +135,9 @@ export function joinSubmissions(own: Submission, other: Submission): Submission 
     unchecked: kept.unchecked ?? [],
     wasRechecked: own.wasRechecked === true || other.wasRechecked === true,
     points: marked.points ?? null,
+    marker: marked.marker ?? own.marker,
+    chosenHandIn: kept.chosenHandIn,
+    acceptedAtMs: { ...other.acceptedAtMs, ...own.acceptedAtMs },
     isMarkOld: marked.isMarkOld === true || marked !== kept,
     comment: own.comment || other.comment || '',
     extendedToMs: Math.max(own.extendedToMs ?? 0, other.extendedToMs ?? 0) || null,

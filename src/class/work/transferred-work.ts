@@ -10,12 +10,16 @@ type Submissions = LearnerState['submissions'];
 export function withOrigins(
   { submissions, passed }: LearnerState,
   assignments: readonly Assignment[],
+  published: Readonly<Record<string, number>>,
 ): Submissions {
   const begun = assignments.filter(
     ({ id, steps }) =>
       Object.hasOwn(submissions, id) || steps.some((step) => passed.includes(step)),
   );
-  const attached = begun.map((origin) => [origin.id, { ...submissions[origin.id], origin }]);
+  const attached = begun.map((origin) => [
+    origin.id,
+    { ...submissions[origin.id], origin, originPublishedAtMs: published[origin.id] },
+  ]);
   return { ...submissions, ...Object.fromEntries(attached) };
 }
 
@@ -24,7 +28,7 @@ export function adopt(submissions: Submissions, { id, title, points }: Assignmen
   const match =
     submissions[id] ?? Object.values(submissions).find(({ origin }) => origin?.title === title);
   if (match?.origin === undefined) return submissions;
-  const { origin, ...work } = match;
+  const { origin, originPublishedAtMs, ...work } = match;
   const { [origin.id]: _, ...others } = submissions;
   return { ...others, [id]: withMarks(work, 'scale', points / origin.points) };
 }

@@ -3,6 +3,14 @@ export const lessonBytesMax = 256 * 1024;
 export const learnerBytesMax = 4 * 1024 * 1024;
 export const submissionBytesMax = 768 * 1024;
 export const savedLessonsMax = 100;
+/** A lesson retains this many earlier versions of its files, and always the newest half of them. */
+export const fileVersionsMax = 20;
+/** For the earlier versions of all lessons together. */
+export const fileVersionsBytesMax = 8 * 1024 * 1024;
+export const earlierSubmissionsMax = 10;
+export const earlierMarksMax = 10;
+/** For the earlier marks of one learner in one assignment. A learner's whole state has to fit into one Kafka record. */
+export const earlierMarksBytesMax = 8 * 1024;
 export const classSizeMax = 1_000;
 export const assignmentsMax = 50;
 export const assignmentStepsMax = 200;

@@ -34,16 +34,31 @@ export const assignmentSchema = z.strictObject({
   latePercent: z.number().min(0).max(100).optional(),
   /** Whether points, comments and re-checks are withheld from learners and learning platforms. */
   isHidden: z.boolean().optional(),
+  /** Learners see neither a draft nor an assignment that opens later. */
+  isDraft: z.boolean().optional(),
+  opensAtMs: timeSchema.optional(),
 });
 
 /** What happens to the instructor's marks when an assignment's points change. */
 export const marksChoiceSchema = z.enum(['keep', 'scale', 'clear']);
 
+/** What Re-check has found, by language. */
+export const translationsSchema = z
+  .record(z.string().regex(/^[a-z]{2,3}(-[A-Za-z0-9-]{1,20})?$/), z.string().max(250))
+  .refine((all) => Object.keys(all).length <= 3);
+
 const recheckSchema = z.strictObject({
   passed: z.boolean(),
+  /** In the marker's language. */
   found: z.string(),
+  foundIn: translationsSchema.optional(),
   /** A result of another submission than the current one. */
   isEarlier: z.boolean().optional(),
+  /**
+   * When the program that repaired a failure was submitted, or 0. The step is at least that late. Without it, as stored
+   * until release 0.4.0, the step is as late as the submission.
+   */
+  repairedAtMs: timeSchema.optional(),
   /** Release f787ccfa had dropped this failure. */
   wasDropped: z.boolean().optional(),
 });
@@ -61,20 +76,42 @@ const activitySchema = z.strictObject({
 /** Where the store keeps a text. The id is new for each version. */
 export const blobSchema = z.strictObject({ id: z.string(), offset: z.number(), bytes: z.number() });
 
+/** One version of a submission. */
+export const submittedVersionSchema = z.strictObject({
+  blob: blobSchema,
+  atMs: timeSchema,
+  isImported: z.boolean(),
+  /** Equal for submissions with identical programs. */
+  digest: z.string().optional(),
+});
+
+/** Who has saved a mark, and for which submission. The role is the connection's. The name is what the marker typed. */
+export const markerSchema = z.strictObject({
+  name: z.string(),
+  isAssistant: z.boolean(),
+  atMs: timeSchema,
+  handIn: z.string().optional(),
+});
+
+const markSchema = z.strictObject({
+  points: z.number().nullable(),
+  comment: z.string(),
+  /** Release 0.4.0 did not record it. */
+  marker: markerSchema.optional(),
+});
+
 /**
  * What a class keeps about one learner's work on one assignment, apart from the passed steps. Logs and backups hold
  * this type and `Assignment`, so a new field of either must be optional.
  */
 export const submissionSchema = z.strictObject({
-  handIn: z
-    .strictObject({
-      blob: blobSchema,
-      atMs: timeSchema,
-      isImported: z.boolean(),
-      /** Equal for submissions with identical programs. */
-      digest: z.string().optional(),
-    })
-    .optional(),
+  handIn: submittedVersionSchema.optional(),
+  /** The submissions that `handIn` has replaced, oldest first. */
+  earlierHandIns: z.array(submittedVersionSchema).optional(),
+  /** The id of the earlier submission that a marker has chosen to grade. */
+  chosenHandIn: z.string().optional(),
+  /** When the learner last submitted the same files again. That makes no new version. */
+  resentAtMs: timeSchema.optional(),
   withdrawnAtMs: timeSchema.optional(),
   /** Whether Re-check has judged this submission or an earlier one. */
   wasRechecked: z.boolean().optional(),
@@ -87,8 +124,16 @@ export const submissionSchema = z.strictObject({
   /** Whether those points were given before this submission arrived. */
   isMarkOld: z.boolean().optional(),
   comment: z.string().optional(),
+  marker: markerSchema.optional(),
+  /** Grows with each change of the points or the comment. */
+  markVersion: z.number().optional(),
+  /** Oldest first. */
+  earlierMarks: z.array(markSchema).optional(),
+  /** By step: the time on the learner's clock that the instructor has accepted. */
+  acceptedAtMs: z.record(stepKeySchema, timeSchema).optional(),
   /** The assignment in the class from which the learner was moved, until this class has it too. */
   origin: assignmentSchema.optional(),
+  originPublishedAtMs: timeSchema.optional(),
   /** This learner's own due date. */
   extendedToMs: timeSchema.nullable().optional(),
   activities: z.array(activitySchema).optional(),
@@ -100,6 +145,9 @@ export const submissionSchema = z.strictObject({
 
 export type Assignment = z.infer<typeof assignmentSchema>;
 export type MarksChoice = z.infer<typeof marksChoiceSchema>;
+export type Mark = z.infer<typeof markSchema>;
+export type Marker = z.infer<typeof markerSchema>;
+export type SubmittedVersion = z.infer<typeof submittedVersionSchema>;
 export type Activity = z.infer<typeof activitySchema>;
 export type StoredBlob = z.infer<typeof blobSchema>;
 export type Submission = z.infer<typeof submissionSchema>;

@@ -68,7 +68,9 @@ test('files belong to their learner, and a browser cannot overwrite a version th
     ({ type: 'save-files', lesson, base: String(version), files: filesWith(text) }) as const;
   const outcomes = await Promise.all([ada.ask(save('school')), home.ask(save('home'))]);
   expect(outcomes[1]).toBe('conflict');
-  expect([...room.blobs.texts.values()]).toEqual([JSON.stringify(filesWith('school'))]);
+  expect([...room.blobs.texts.values()]).toEqual(
+    [files, filesWith('school')].map((each) => JSON.stringify(each)),
+  );
 });
 
 test('files have limits for their paths, size and rate', async () => {
@@ -132,7 +134,7 @@ test('the gradebook has points, lateness and sources, also after the log was rew
   expect(gradebookCsv(rows).split('\r\n').slice(1)).toEqual([
     ',Ada,6.67,6.67,0,day 0,rechecked 1 · reported 1 · helped 1,,,reported,rechecked,helped',
     ",Bo,0,0,2,day 2.5,reported 1 · refuted 1,0,'@late,reported,refuted,",
-    ',Cy,0,0,0,noHandIn (overdue),,,,,,',
+    ',Cy,0,,0,noHandIn (overdue),,,,,,',
   ]);
 });
 
@@ -178,7 +180,7 @@ test('a learner withdraws only the own newest submission, and keeps the points',
   expect(await ada.ask(withdrawalOf(ada))).toBe('stored');
   const withdrawn = { points: 3.33, handIn: null, withdrawnAtMs: room.clock.nowMs() };
   expect(gradeOf(ada)).toMatchObject(withdrawn);
-  expect(room.blobs.texts.size).toBe(0);
+  expect([...room.blobs.texts.values()]).toEqual([JSON.stringify(submitWith('first').files)]);
   expect(await instructor.ask({ type: 'read-hand-in', ...workOf('Ada') })).toBe('conflict');
   const restarted = await (await TestClass.open(log, {}, room.clock)).teach();
   expect(restarted.last('teaching')?.learners[0]?.grades).toMatchObject([withdrawn]);
@@ -222,7 +224,7 @@ test('an imported file replaces a submission only when asked, and adds only the 
     sources: ['reported', 'helped', null],
   });
   expect(instructor.last('learner')?.learner.passed).toEqual([a, b]);
-  expect(room.blobs.texts.size).toBe(1);
+  expect(gradeOf(ada)?.earlierHandIns).toMatchObject([{ isImported: false }]);
 });
 
 test('a merge keeps the duplicate’s work, and erasing deletes files that no learner has', async () => {
@@ -298,7 +300,7 @@ test('a failed Re-check stands through a new submission and a lab failure, until
   for (const step of ['a', 'b']) await pass(ada, step);
   await ada.ask(submitWith('broken'));
   await recheck([a, b].map((place) => ({ place, passed: false, found: 'crash' })));
-  await ada.ask(submitWith('broken'));
+  await ada.ask(submitWith('still broken'));
   expect(gradeOf(ada)).toMatchObject({ points: 0, recheck: 'waiting' });
   expect(gradeOf(ada)).not.toHaveProperty('corrections');
   await recheck([{ place: b, passed: null, found: '' }]);
@@ -410,15 +412,13 @@ test('a moved learner does not get the Kafka user of a namesake', async () => {
 test('a moved learner is told, and a grade is shown before the new class has its assignment', async () => {
   const { room, instructor, ada, assignment, workOf } = await openTerm();
   await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 9, comment: '' });
-  const text = String(
-    await (await room.own()).ask({ type: 'move-out', learner: workOf('Ada').learner }),
-  );
+  const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
+  room.neighbour = other;
+  await (await room.own()).ask({ type: 'move', learner: workOf('Ada').learner, to: 1 });
   const later = room.browser();
   await later.say({ type: 'resume', token: ada.last('joined')!.token });
   expect([ada, later].map((each) => each.last('refused')?.reason)).toEqual(['moved', 'moved']);
 
-  const other = await TestClass.open(new MemoryLog(), {}, room.clock, { seed: 5 });
-  await (await other.own()).ask({ type: 'move-in', text });
   const colleague = await other.teach();
   const { learners, observerToken } = colleague.last('teaching')!;
   expect(learners).toMatchObject([{ grades: [], transferred: [{ assignment, points: 9 }] }]);
@@ -433,7 +433,7 @@ test('a moved learner is told, and a grade is shown before the new class has its
 
 test('a submission after a mark is flagged until the mark is saved again', async () => {
   const { instructor, ada, workOf, gradeOf } = await openTerm();
-  const submit = () => ada.ask(submitWith('mine'));
+  const submit = () => ada.ask(submitWith(`mine ${ada.received.length}`));
   const mark = () => instructor.ask({ type: 'grade', ...workOf('Ada'), points: 0, comment: '' });
   const flags = [];
   for (const act of [submit, mark, submit, mark]) {
@@ -487,39 +487,16 @@ test('Show me costs the points of open steps, and the gradebook has the forms of
     'Lab [2]',
     'Final grade',
   ]);
-  expect(moodleGradebook(learners, assignments).map(String)).toEqual([
-    'ID number,Full name,Lab,Lab (Feedback)',
-    '007,Ada,3.33,',
+  expect(moodleGradebook(learners, assignments, String).map(String)).toEqual([
+    'ID number,Full name,Lab,Lab (Feedback),Lab (Submitted)',
+    '007,Ada,3.33,,',
   ]);
-});
-
-test('a re-checked step is as late as its submission, and a comment keeps its result', async () => {
-  const { room, instructor, ada, assignment, workOf, gradeOf } = await openTerm();
-  await instructor.ask({
-    type: 'assign',
-    assignment: { ...assignment, points: 30, latePercent: 10 },
-  });
-  for (const step of ['a', 'b']) await pass(ada, step);
-  room.clock.advance(2.5 * dayMs);
-  await ada.ask(submitWith('late'));
-  expect(gradeOf(ada)).not.toHaveProperty('recheck');
-  expect(gradeOf(ada)?.handIn).not.toHaveProperty('isOld');
-  const results = [{ place: a, passed: true, found: '' }];
-  await instructor.ask({
-    type: 'recheck',
-    ...workOf('Ada'),
-    handIn: gradeOf(ada)!.handIn!.id,
-    results,
-  });
-  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: null, comment: 'Late.' });
-  expect(gradeOf(ada)).toMatchObject({ points: 18, penalty: 2 });
-  await ada.ask(submitWith('again'));
-  expect(gradeOf(ada)).toMatchObject({
-    points: 18,
-    penalty: 2,
-    recheck: 'waiting',
-    sources: ['reported', 'reported', null],
-  });
+  await ada.ask(submitWith('mine'));
+  await instructor.ask({ type: 'grade', ...workOf('Ada'), points: 5, comment: '- Short' });
+  const marked = (await room.teach()).last('teaching')!.learners;
+  expect(gradebookCsv(moodleGradebook(marked, assignments, () => 'today'))).toMatch(
+    /007,Ada,5,"? - Short"?,today/,
+  );
 });
 
 test('without a due date nothing is late, and hidden grades still show which steps are open', async () => {

@@ -3,8 +3,6 @@ import { parseJson } from '../../base/parse-json.ts';
 import { decodeTextFile } from '../../base/text-file.ts';
 import { checksumOf } from './checksum.ts';
 
-const version = 1;
-
 export class CheckedFileError extends Error {
   override readonly name = 'CheckedFileError';
   readonly reason: 'tooLarge' | 'foreign' | 'damaged' | 'newer';
@@ -24,9 +22,17 @@ const keyByFormat = {
 
 type Format = keyof typeof keyByFormat;
 
+/** Version 2 of a backup only adds fields, so one schema reads both. */
+const versionOf = (format: Format): number => (format === 'brokerlab-class-backup' ? 2 : 1);
+
 /** Returns JSON with a checksum. The checksum finds damage. It does not stop a forger. */
 export function writeCheckedFile(format: Format, data: unknown, indent = 0): string {
-  const file = { format, version, sha256: checksumOf(data), [keyByFormat[format]]: data };
+  const file = {
+    format,
+    version: versionOf(format),
+    sha256: checksumOf(data),
+    [keyByFormat[format]]: data,
+  };
   return `${JSON.stringify(file, null, indent)}\n`;
 }
 
@@ -36,7 +42,7 @@ export function readCheckedFile<Data>(format: Format, schema: z.ZodType<Data>, t
   const { data: file } = z
     .looseObject({ format: z.literal(format), version: z.number() })
     .safeParse(parseJson(text));
-  if (file !== undefined && version < file.version) throw new CheckedFileError('newer');
+  if (file !== undefined && versionOf(format) < file.version) throw new CheckedFileError('newer');
   const payload = file?.[keyByFormat[format]];
   // The schema comes first, because it limits the nesting.
   const { data } = schema.safeParse(payload);

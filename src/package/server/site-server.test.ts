@@ -4,10 +4,12 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { WebSocket } from 'ws';
 import { readBuiltSite } from './built-site.ts';
 import { createSiteServer } from './site-server.ts';
 
-test('a page that the browser has cached gets the policy of the class', async () => {
+/** Returns the origin of a class's server whose class has not opened yet. */
+async function listen(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'site-'));
   for (const name of ['lessons.json', 'verified-steps.json', 'page.html'])
     writeFileSync(join(folder, name), '[]');
@@ -17,7 +19,16 @@ test('a page that the browser has cached gets the policy of the class', async ()
     rmSync(folder, { recursive: true });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/page.html`;
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+test('a page that reconnects before the class has opened is refused, so that it tries again', async () => {
+  const [error] = await once(new WebSocket(`${await listen()}/classroom`), 'error');
+  expect(error.message).toContain('503');
+});
+
+test('a page that the browser has cached gets the policy of the class', async () => {
+  const url = `${await listen()}/page.html`;
   const first = await fetch(url);
   const second = await fetch(url, { headers: { 'if-none-match': first.headers.get('etag')! } });
   expect(second.status).toBe(304);

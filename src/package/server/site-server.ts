@@ -75,5 +75,14 @@ export function createSiteServer({
   };
   const server =
     certificate === undefined ? createServer(serve) : createTlsServer(certificate, serve);
-  return classServers === undefined ? server : server.on('upgrade', removeBase);
+  if (classServers === undefined) return server;
+  return server.on('upgrade', (request: IncomingMessage, socket) => {
+    removeBase(request);
+    // The class adds its own listener when it has opened. Without a response, a browser would wait for minutes.
+    if (1 < server.listenerCount('upgrade')) return;
+    socket.on('error', () => socket.destroy());
+    socket.end(
+      'HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\ncontent-length: 0\r\n\r\n',
+    );
+  });
 }

@@ -1,0 +1,141 @@
+import { checksumOf } from '../../course/model/checksum.ts';
+import type { ClassEvent } from '../core/class-event.ts';
+import type { HostedClass } from '../core/hosted-class.ts';
+import { currentStepKey, mayWithdraw } from '../grades/grade-rules.ts';
+import { deadlinesOf, isOpen } from '../grades/grade-words.ts';
+import type { LearnerRequest } from '../messages/client-messages.ts';
+import { RejectedError } from '../messages/rejected-error.ts';
+import { assignmentIn, type Message, submissionIn, type Work } from './assignments.ts';
+import { readBlob, storeBlob } from './saved-files.ts';
+import { submissionsToDrop, submittedVersionsOf } from './versions.ts';
+import { jsonBytes, submissionBytesMax } from './work-limits.ts';
+import type { StoredBlob, SubmittedFiles, SubmittedVersion } from './work-schemas.ts';
+
+function refuseIfClosed(klass: HostedClass, work: Work): void {
+  if (!isOpen(assignmentIn(klass, work.assignment), klass.ports.clock.nowMs()))
+    throw new RejectedError('unknown-assignment');
+  const { extendedToMs } = submissionIn(klass, work);
+  const { closesAtMs } = deadlinesOf(assignmentIn(klass, work.assignment), extendedToMs);
+  if (closesAtMs !== null && closesAtMs < klass.ports.clock.nowMs())
+    throw new RejectedError('closed');
+}
+
+/** Returns a hash of the programs, whatever they are named. Their output would differ with each run. */
+function digestOf(files: SubmittedFiles): { readonly digest?: string } {
+  const all = Object.values(files)
+    .flatMap(Object.values)
+    .flatMap(Object.entries<string>);
+  const programs = all.filter(([path]) => /\.([cm]?[jt]s|java)$/.test(path));
+  const texts = (0 < programs.length ? programs : all).map(([, text]) => text).sort();
+  return texts.length === 0 ? {} : { digest: checksumOf(texts).slice(0, 16) };
+}
+
+/** Adds a version to the learner's submission. The same files again keep the time and the results that they have. */
+export async function submit(
+  klass: HostedClass,
+  learner: string,
+  { assignment, base, files }: LearnerRequest & { readonly type: 'hand-in' },
+): Promise<'unchanged' | undefined> {
+  const work = { learner, assignment };
+  const atMs = klass.ports.clock.nowMs();
+  refuseIfClosed(klass, work);
+  klass.files.spend(learner, checkedSize(klass, assignment, files));
+  const isSame = await isSubmitted(klass, work, files);
+  if (isSame) await klass.record({ type: 'submitted', ...work, change: { resentAtMs: atMs } });
+  else
+    await storeBlob(klass, files, (blob) =>
+      addVersion(klass, work, base, { blob, atMs, isImported: false, ...digestOf(files) }),
+    );
+  klass.tell.about(learner);
+  return isSame ? 'unchanged' : undefined;
+}
+
+async function isSubmitted(
+  klass: HostedClass,
+  work: Work,
+  files: SubmittedFiles,
+): Promise<boolean> {
+  const blob = submissionIn(klass, work).handIn?.blob;
+  if (blob?.bytes !== jsonBytes(files)) return false;
+  const isSame = checksumOf(await readBlob(klass, blob)) === checksumOf(files);
+  return isSame && submissionIn(klass, work).handIn?.blob.id === blob.id;
+}
+
+/** Throws RejectedError if the submission is no longer `base`. A page of an older release names no base. */
+function addVersion(
+  klass: HostedClass,
+  work: Work,
+  base: string | null | undefined,
+  version: SubmittedVersion,
+): { readonly events: readonly ClassEvent[]; readonly dropped: readonly StoredBlob[] } {
+  const submission = submissionIn(klass, work);
+  if (base !== undefined && base !== (submission.handIn?.blob.id ?? null))
+    throw new RejectedError('conflict');
+  const { dueAtMs } = deadlinesOf(assignmentIn(klass, work.assignment), submission.extendedToMs);
+  const dropped = submissionsToDrop(submission, dueAtMs);
+  const ids = dropped.map(({ id }) => id);
+  return { events: [{ type: 'version-submitted', ...work, version, dropped: ids }], dropped };
+}
+
+/** Deletes the learner's newest submission. Earlier ones, passed steps and edited files stay. Call it in the class's turn. */
+export async function withdraw(
+  klass: HostedClass,
+  learner: string,
+  { assignment, handIn: id }: LearnerRequest & { readonly type: 'withdraw' },
+): Promise<void> {
+  const submission = submissionIn(klass, { learner, assignment });
+  const blob = submission.handIn?.blob;
+  refuseIfClosed(klass, { learner, assignment });
+  if (blob?.id !== id || !mayWithdraw(submission)) throw new RejectedError('conflict');
+  await klass.record({ type: 'withdrawn', learner, assignment, atMs: klass.ports.clock.nowMs() });
+  klass.tell.about(learner);
+  await klass.files.dropUnused([blob]);
+}
+
+function checkedSize(klass: HostedClass, assignment: string, files: SubmittedFiles): number {
+  const { steps } = assignmentIn(klass, assignment);
+  const isAssigned = (lesson: string) => steps.some((stepKey) => stepKey.startsWith(`${lesson}#`));
+  if (!Object.keys(files).every(isAssigned)) throw new RejectedError('invalid');
+  const bytes = jsonBytes(files);
+  if (submissionBytesMax < bytes) throw new RejectedError('too-large');
+  return bytes;
+}
+
+/** Stores a submission file. Only its results in the assignment count, and they count as reported. */
+export async function importHomework(
+  klass: HostedClass,
+  message: Message<'import-hand-in'>,
+): Promise<void> {
+  const { learner, assignment, files, replaces } = message;
+  const work = { learner, assignment };
+  const current = (stepKey: string) => currentStepKey(stepKey, klass.options.formerSteps ?? {});
+  const steps = new Set(assignmentIn(klass, assignment).steps.map(current));
+  const assigned = (stepKeys: readonly string[]) =>
+    stepKeys.filter((each) => steps.has(current(each)));
+  const results = { passed: assigned(message.passed), helped: assigned(message.helped) };
+  const atMs = Math.min(message.savedAtMs, klass.ports.clock.nowMs());
+  checkedSize(klass, assignment, files);
+  await storeBlob(klass, files, (blob) => {
+    const version = { blob, atMs, isImported: true, ...digestOf(files) };
+    const { events, dropped } = addVersion(klass, work, replaces, version);
+    return {
+      events: [
+        { type: 'imported', learner, ...results, savedAtMs: atMs, isMerged: true },
+        ...events,
+      ],
+      dropped,
+    };
+  });
+  klass.tell.about(learner);
+}
+
+/** Returns the files of one version, by default of the newest. */
+export async function readSubmission(
+  klass: HostedClass,
+  message: Message<'read-hand-in'>,
+): Promise<unknown> {
+  const submission = submissionIn(klass, message);
+  const id = message.handIn ?? submission.handIn?.blob.id;
+  const version = submittedVersionsOf(submission).find(({ blob }) => blob.id === id);
+  return await readBlob(klass, version?.blob);
+}
