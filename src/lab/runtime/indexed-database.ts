@@ -15,6 +15,11 @@ type Tables<Values> = { readonly [Name in keyof Values]: Table<Values[Name]> };
 /** The errors of a browser that blocks storage. Firefox's private windows used the second. */
 const refusals = ['SecurityError', 'InvalidStateError'];
 
+/** Chromium uses one name for blocked site data and for a damaged database. Its message is not translated. */
+function isRefusal({ name, message }: DOMException): boolean {
+  return refusals.includes(name) || (name === 'UnknownError' && /denied permission/.test(message));
+}
+
 /**
  * A database with a learner's work. `Values` has the type of each table's records. The version is always 1, because an
  * open tab of an older release would block an upgrade.
@@ -75,7 +80,7 @@ export class IndexedDatabase<Values> {
       };
       this.#connection = await settled(request);
     } catch (error) {
-      if (error instanceof DOMException && !refusals.includes(error.name)) throw error;
+      if (error instanceof DOMException && !isRefusal(error)) throw error;
     }
   }
 

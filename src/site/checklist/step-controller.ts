@@ -10,7 +10,7 @@ import type { LessonTexts } from '../i18n/en/lesson.ts';
 import type { StepTexts } from '../i18n/en/step.ts';
 import type { LabHandle } from '../islands/lab-handle.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
-import { solutionShown, stepChecked } from '../islands/page-signals.ts';
+import { solutionShown, stepChecked, stepRetried } from '../islands/page-signals.ts';
 import { changeProgress } from '../work/progress-store.ts';
 import type { StepState } from './step-state.ts';
 
@@ -123,6 +123,7 @@ export class StepController {
     if (!(await this.#acceptsCost())) return;
     this.#say(words.retrying, signal);
     await lab.retry(this.step.id, { signal, onStep: await this.#announcer(signal) });
+    stepRetried.send(this.step.id);
     const result = { outcome: 'retried', message: words.retried } as const;
     this.update({ findings: [], hint: undefined, result });
   }

@@ -54,6 +54,8 @@ export const failoverMeasured = new PageSignal<Measured>('lab:measured');
 export const stepChecked = new PageSignal<CheckedStep>('lesson:checked');
 /** With the step's id. Sent before its solution runs. */
 export const solutionShown = new PageSignal<string>('lesson:show-me');
+/** With the step's id. The machines are back at its start. */
+export const stepRetried = new PageSignal<string>('lesson:retried');
 /** With the fault's id. */
 export const drillSolved = new PageSignal<string>('drill:solved');
 /** A reset or the class has changed the ticks, and not a check. */
@@ -67,4 +69,6 @@ export const fileDeleted = new PageSignal<Deletion>('lab:deleted');
 export const filesArrived = new PageSignal('work:incoming');
 /** With the name of the file whose unsaved text did not fit into the storage. */
 export const draftLost = new PageSignal<string>('work:draft-lost');
+/** With a saved file that could not be written to its machine, and the cause. */
+export const fileNotWritten = new PageSignal<string>('work:not-written');
 export const appearanceChanged = new PageSignal('appearancechange');

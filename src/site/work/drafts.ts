@@ -88,9 +88,11 @@ export function clearSaves(slot: string, saves: LoggedSaves = readSaves(slot)): 
   }
 }
 
-/** Stores a text that another tab's text has displaced. The page of stored work offers it for download. */
-function setAside(lessonId: string, fileId: string, text: string): void {
-  workItems.write(storageName(`aside:${lessonId}:${fileId}.${tabId.slice(0, 4)}`), text);
+/** Stores a text that has no place on the machines, such as one that another tab's has displaced. The page of stored work offers it for download. Returns a function that deletes it. */
+export function setAside(lessonId: string, fileId: string, text: string): () => void {
+  const key = storageName(`aside:${lessonId}:${fileId}.${tabId.slice(0, 4)}`);
+  if (!workItems.write(key, text) && workItems.isAvailable) draftLost.send(nameOf(fileId));
+  return () => workItems.remove(key);
 }
 
 /** Returns the unsaved or the displaced texts of all lessons, by `<lesson>/<machine>/<path>`. */

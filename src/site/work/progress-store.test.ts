@@ -62,3 +62,14 @@ test('saved labs that cannot be opened are an error, and the next attempt opens 
   stubStorage();
   expect(await IndexedLabStore.open()).toBeDefined();
 });
+
+test('a Chromium that blocks site data has no saved labs, which is no error', async () => {
+  vi.stubGlobal('indexedDB', {
+    open() {
+      throw new DOMException('The user denied permission to access the database.', 'UnknownError');
+    },
+  });
+  vi.resetModules();
+  const fresh = await import('../../lab/runtime/indexed-lab-store.ts');
+  expect(await fresh.IndexedLabStore.open()).toBeUndefined();
+});

@@ -16,6 +16,8 @@ export interface LabFiles {
   readonly lease: number;
   /** The lab's files when they were last compared. */
   readonly hashes: Readonly<Record<string, string>>;
+  /** When each file was last copied from the lab. Machines that were saved before that lack the change. */
+  readonly copiedAtMs?: Readonly<Record<string, number>>;
 }
 
 /** Files are named `<machine><path>`. */

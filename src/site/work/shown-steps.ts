@@ -1,9 +1,12 @@
-import { solutionShown } from '../islands/page-signals.ts';
+import { progressForgotten, solutionShown, stepRetried } from '../islands/page-signals.ts';
 import { storageName } from '../site-url.ts';
 import { type LessonVersion, readProgress } from './progress-store.ts';
 import { workItems } from './web-storage.ts';
 
 const keyOf = (place: string) => storageName(`shown:${place}`);
+
+/** Exists from a Show me in this browser until the learner retries the step or resets the lesson. */
+const aidKeyOf = (place: string) => storageName(`aided:${place}`);
 
 /** Remembers the steps that Show me solves before the learner has passed them. A hand-in file lists them. */
 export function recordShownSteps(lesson: LessonVersion): void {
@@ -11,7 +14,12 @@ export function recordShownSteps(lesson: LessonVersion): void {
     if (!Object.hasOwn((await readProgress(lesson)).passedAtMs, step))
       markShown(`${lesson.id}#${step}`);
   };
+  stepRetried.listen((step) => workItems.remove(aidKeyOf(`${lesson.id}#${step}`)));
+  progressForgotten.listen((id) =>
+    workItems.removeAll((key) => key.startsWith(aidKeyOf(`${id}#`))),
+  );
   solutionShown.listen((step) => {
+    workItems.write(aidKeyOf(`${lesson.id}#${step}`), '');
     // Without storage, there are no ticks to hand in either.
     record(step).catch(() => undefined);
   });
@@ -23,4 +31,9 @@ export function markShown(place: string): void {
 
 export function wasShown(place: string): boolean {
   return workItems.read(keyOf(place)) !== undefined;
+}
+
+/** Whether a check may pass because of what Show me has left on the machines. */
+export function isAided(place: string): boolean {
+  return workItems.read(aidKeyOf(place)) !== undefined;
 }

@@ -6,6 +6,13 @@ export function readItem(key: string): string | undefined {
   return browserItems.read(key);
 }
 
+/** Returns false if the browser blocks site data, or its storage is full. */
+export function canStoreItems(): boolean {
+  const isStored = browserItems.write('probe', 'x'.repeat(1_000));
+  browserItems.remove('probe');
+  return isStored;
+}
+
 /** Deletes the item if there is no text. */
 export function storeItem(key: string, text: string | undefined): void {
   if (text === undefined) browserItems.remove(key);

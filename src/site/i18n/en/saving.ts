@@ -13,6 +13,8 @@ export const en = {
   manage: 'Show stored work',
   muchStored:
     'Your saved labs use {size} GiB in this browser. You can delete the ones that you no longer need.',
+  fileNotWritten:
+    'A saved file could not be written to {file}. Its text is still in your stored work.',
   draftLost:
     'This browser has no space for your unsaved changes to {name}. Save the file before you leave.',
 };

@@ -12,5 +12,6 @@ export const zh: typeof en = {
     '切换语言会重新加载页面，终端里正在运行的程序会停止，文件和主题会保留。现在切换吗？',
   manage: '查看已保存的内容',
   muchStored: '已保存的实验在这个浏览器里占用了 {size} GiB，不再需要的可以删除。',
+  fileNotWritten: '已保存的文件无法写入 {file}。它的内容仍在你保存的数据里。',
   draftLost: '浏览器没有空间暂存 {name} 的未保存修改。离开前请先保存文件。',
 };

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { FileError } from '../../../base/file-system.ts';
+import { fileNotWritten } from '../../islands/page-signals.ts';
 import { listOf } from '../../work/file-list.ts';
 import { withTaken } from '../../work/merge-files.ts';
 import { changeProgress, forgetProgress, readProgress } from '../../work/progress-store.ts';
@@ -104,4 +105,41 @@ test('the large files of a renamed directory are named as left out under their n
   watchers[0]('/home/learner/new');
   await saver.close();
   expect((await readProgress(lesson)).leftOut).toEqual([`worker1${paths[0]}`]);
+});
+
+function openLesson(id) {
+  const documentElement = { hasAttribute: () => true };
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { documentElement }));
+  onTestFinished(() => forgetProgress(id).finally(vi.unstubAllGlobals));
+  return { id, contentHash: '' };
+}
+
+test('a file from another computer stays incoming until its machine has taken it', async () => {
+  const lesson = openLesson('1/refused');
+  const machine = bootFrom({ text: 'old' });
+  const { write } = machine.files;
+  const saver = new FileSaver(machine, lesson, 'slot');
+  await saver.start();
+  const reports = [];
+  fileNotWritten.listen((file) => reports.push(file));
+  machine.files.write = () => Promise.reject(new Error('no space left'));
+  await changeProgress(lesson, (progress) => withTaken(progress, { [`worker1${path}`]: 'new' }, 1));
+  for (const _ of [1, 2]) await saver.flush();
+  expect(reports).toEqual([`worker1:${path} (no space left)`]);
+  machine.files.write = write;
+  await saver.flush();
+  expect([machine.text, (await readProgress(lesson)).incoming]).toEqual(['new', []]);
+});
+
+test('machines that a full storage has left behind do not replace the newer text', async () => {
+  const lesson = openLesson('1/full');
+  const first = bootFrom({ text: 'before full' });
+  const saver = new FileSaver(first, lesson, 'slot');
+  await saver.start();
+  first.text = 'typed while full';
+  await saver.flush();
+  const second = Object.assign(bootFrom({ text: 'before full' }), { restored: { savedAtMs: 1 } });
+  await new FileSaver(second, lesson, 'slot').start();
+  expect(second.text).toBe('typed while full');
+  expect(Object.values(listOf((await readProgress(lesson)).files))).toEqual(['typed while full']);
 });

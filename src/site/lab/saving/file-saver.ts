@@ -7,8 +7,8 @@ import {
 } from '../../../course/model/progress.ts';
 import { configFolder, homeFolder } from '../../../lab/runtime/lab-paths.ts';
 import type { Sandbox } from '../../../lab/runtime/provider.ts';
-import { fileDeleted, filesArrived } from '../../islands/page-signals.ts';
-import { readSaves } from '../../work/drafts.ts';
+import { fileDeleted, fileNotWritten, filesArrived } from '../../islands/page-signals.ts';
+import { readSaves, setAside } from '../../work/drafts.ts';
 import { filesOf, listOf, placeOf } from '../../work/file-list.ts';
 import { freePath } from '../../work/free-path.ts';
 import {
@@ -40,6 +40,11 @@ export class FileSaver {
   /** The files that this page has seen change. */
   readonly #edited = new Set<string>();
   #hashes: Record<string, string> = {};
+  #copiedAtMs: Record<string, number> = {};
+  /** The files from the last page's log of saves. */
+  readonly #replayed = new Set<string>();
+  /** The files whose failed write the learner has been told of. */
+  readonly #reported = new Set<string>();
   #slot: string;
   #isStarted = false;
   #queue: Promise<unknown> = Promise.resolve();
@@ -55,6 +60,7 @@ export class FileSaver {
         );
       }
     }
+    // After a failure, the files stay incoming for the next flush.
     const onChange = () => this.flush().catch(() => undefined);
     this.#stops.push(filesArrived.listen(onChange));
   }
@@ -62,9 +68,12 @@ export class FileSaver {
   /** Applies the saves that the last page has logged, takes the lease and copies what that page has missed. */
   start(): Promise<void> {
     // The machines get these writes before any later request to persist them.
-    const replays = readSaves(this.#slot).map(([fileId, text]) =>
-      this.#write(fileId.replace(/^file:([^:]+):/, '$1'), text),
-    );
+    const replays = readSaves(this.#slot).map(async ([fileId, text]) => {
+      const key = fileId.replace(/^file:([^:]+):/, '$1');
+      this.#replayed.add(key);
+      // The log is cleared with the next flush.
+      if (!(await this.#write(key, text))) setAside(this.#lesson.id, fileId, text);
+    });
     return this.#inTurn(async () => {
       await Promise.all(replays);
       await this.#copyChanges();
@@ -113,10 +122,24 @@ export class FileSaver {
   /** What the lesson's setup has written is not the learner's work, so it only enters the hashes. */
   async #begin(): Promise<void> {
     if (this.#isStarted) return;
-    const known = (await readProgress(this.#lesson)).labs?.[this.#slot]?.hashes;
+    const { labs, files } = await readProgress(this.#lesson);
+    const { hashes: known, copiedAtMs } = labs?.[this.#slot] ?? {};
+    this.#copiedAtMs = { ...copiedAtMs };
     this.#hashes = { ...((this.#sandbox.restored && known) ?? (await this.#hashesNow())) };
+    for (const [key, text] of Object.entries(listOf(files)))
+      if (this.#isBehind(key, text)) await this.#write(key, text);
     this.#isStarted = true;
     await this.#change((progress) => progress);
+  }
+
+  /**
+   * Whether the machines came back from before this text was copied from them, as when the storage had room for the
+   * text but not for them. Their older text would pass for an edit, and replace it.
+   */
+  #isBehind(key: string, text: string): boolean {
+    const savedAtMs = this.#sandbox.restored?.savedAtMs ?? Number.POSITIVE_INFINITY;
+    const isNewer = savedAtMs < (this.#copiedAtMs[key] ?? 0) && this.#hashes[key] === hashOf(text);
+    return isNewer && !this.#replayed.has(key);
   }
 
   #settle(key: string): void {
@@ -156,6 +179,7 @@ export class FileSaver {
   }
 
   async #copy(keys: readonly string[]): Promise<void> {
+    const nowMs = Date.now();
     const contents: (readonly [string, Content])[] = [];
     for (const key of keys.filter(isWork)) {
       clearTimeout(this.#timers.get(key));
@@ -168,10 +192,10 @@ export class FileSaver {
     await this.#begin();
     for (const [key, content] of contents) {
       this.#edited.add(key);
+      this.#copiedAtMs[key] = nowMs;
       if (typeof content === 'object') this.#hashes[key] = hashOf(content.text);
       else if (content !== 'directory') this.#noteGone(key);
     }
-    const nowMs = Date.now();
     await this.#change((progress) =>
       contents.reduce(
         (before, [key, content]) => withContent(before, key, content, nowMs),
@@ -198,6 +222,7 @@ export class FileSaver {
   /** Keeps the class from bringing the old text back. */
   #noteGone(key: string): void {
     delete this.#hashes[key];
+    delete this.#copiedAtMs[key];
     fileDeleted.send({ lessonId: this.#lesson.id, ...placeOf(key) });
   }
 
@@ -206,12 +231,13 @@ export class FileSaver {
     const { files, incoming = [] } = await readProgress(this.#lesson);
     if (incoming.length === 0) return;
     const own = listOf(files);
+    const failed: string[] = [];
     for (const [key, text] of Object.entries(own))
-      if (incoming.includes(key)) await this.#write(key, text);
+      if (incoming.includes(key) && !(await this.#write(key, text))) failed.push(key);
     // Machines that came back with the old text would otherwise upload it as the newest edit.
     await this.#sandbox.saveNow();
     const isWritten = (progress: StoredProgress, key: string) =>
-      incoming.includes(key) && listOf(progress.files)[key] === own[key];
+      incoming.includes(key) && !failed.includes(key) && listOf(progress.files)[key] === own[key];
     await this.#change((progress) => ({
       ...progress,
       incoming: progress.incoming?.filter((key) => !isWritten(progress, key)) ?? [],
@@ -221,11 +247,15 @@ export class FileSaver {
   /** Changes the progress, unless a later page has taken the lab. */
   async #change(change: (progress: StoredProgress) => StoredProgress): Promise<void> {
     const [slot, lease, hashes] = [this.#slot, this.#lease, { ...this.#hashes }];
+    const copiedAtMs = { ...this.#copiedAtMs };
     await changeProgress(this.#lesson, (progress) => {
       const held = progress.labs?.[slot]?.lease ?? lease;
       // A lease from the future is from before the clock was set back.
       if (lease < held && held <= Date.now()) return progress;
-      return { ...change(progress), labs: { ...progress.labs, [slot]: { lease, hashes } } };
+      return {
+        ...change(progress),
+        labs: { ...progress.labs, [slot]: { lease, hashes, copiedAtMs } },
+      };
     });
   }
 
@@ -240,10 +270,19 @@ export class FileSaver {
     }
   }
 
-  /** The lesson may have lost the machine with an update. */
-  async #write(key: string, text: string): Promise<void> {
+  /** Returns false, and tells the learner, if the machine refuses the file. An update may have removed the machine. */
+  async #write(key: string, text: string): Promise<boolean> {
     const { machine, path } = placeOf(key);
-    await this.#sandbox.files.write(machine, path, text).catch(() => undefined);
+    if (!this.#sandbox.machines.includes(machine)) return true;
+    try {
+      await this.#sandbox.files.write(machine, path, text);
+      return true;
+    } catch (error) {
+      if (!this.#reported.has(key))
+        fileNotWritten.send(`${machine}:${path} (${(error as Error).message})`);
+      this.#reported.add(key);
+      return false;
+    }
   }
 }
 

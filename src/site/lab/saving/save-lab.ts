@@ -6,7 +6,7 @@ import { textsIn } from '../../i18n/course-texts.ts';
 import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { savingTexts } from '../../i18n/saving-texts.ts';
-import { draftLost } from '../../islands/page-signals.ts';
+import { draftLost, fileNotWritten } from '../../islands/page-signals.ts';
 import { siteUrl } from '../../site-url.ts';
 import { clearSaves, readSaves } from '../../work/drafts.ts';
 import { flushOthers, flushTab, type HeldLab, holdLab } from '../../work/flush.ts';
@@ -58,6 +58,7 @@ export class LabSaving implements HeldLab {
     this.#lab = lab;
     holdLab(this);
     draftLost.listen((name) => lab.notes.show({ text: fill(words.draftLost, { name }) }));
+    fileNotWritten.listen((file) => lab.notes.show({ text: fill(words.fileNotWritten, { file }) }));
     addEventListener('pagehide', () => this.#saveScreens());
     // A phone ends a hidden page without another event.
     document.addEventListener('visibilitychange', () => {

@@ -81,3 +81,18 @@ test('a solution’s script is executable, like one of the lesson’s files', as
   const modeOf = (path) => lab.filesOn('worker1').stat(path).mode;
   expect([modeOf('/tmp/run.sh'), modeOf('/tmp/notes.txt')]).toEqual([0o755, 0o644]);
 });
+
+test('a repair of the earlier steps leaves the learner’s program, and solves the files that are untouched', async () => {
+  const [mine, untouched] = ['/home/learner/app.ts', '/home/learner/other.ts'];
+  const lesson = {
+    lab: oneStep,
+    files: { '*': { [mine]: 'stub', [untouched]: 'stub' } },
+    solutionFiles: { '*': { [mine]: 'solved', [untouched]: 'solved' } },
+  };
+  const lab = bootLab(lesson, { worker1: { [mine]: 'mine' } });
+  const steps = new LabSteps(lab, { lesson });
+  vi.spyOn(steps, 'check').mockResolvedValue({ passed: false });
+  await steps.catchUp('two', { isThorough: true });
+  const read = async (path) => new TextDecoder().decode(await lab.files.read('worker1', path));
+  expect([await read(mine), await read(untouched)]).toEqual(['mine', 'solved']);
+});

@@ -7,6 +7,7 @@ import { fill } from '../../../ui/translate.ts';
 import { readClassToken } from '../../class/class-token.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import type { LessonContext } from '../../islands/lesson-context.ts';
+import { setAside } from '../../work/drafts.ts';
 import { isMeasuring } from '../is-measuring.ts';
 import type { ShownCommand, StepsLab } from './steps-lab.ts';
 
@@ -81,7 +82,26 @@ export class LabSteps {
     await this.#runAll(solution.map(toSolutionCommand), { tab: 'shown', signal });
   }
 
+  /** Solves the earlier steps that do not pass. A thorough run is a repair, and leaves the learner's programs. */
   async catchUp(stepId: string, options: CatchUpOptions = {}): Promise<void> {
+    if (options.isThorough !== true) return await this.#solveBefore(stepId, options);
+    const { lockingEditors } = await import('../editor/editor-lock.ts');
+    const { isProgram, keepingFiles, readLearnerFiles } = await import('./learner-files.ts');
+    await lockingEditors(async () => {
+      const programs = (await readLearnerFiles(this.#lab)).filter(isProgram);
+      // The page may close while a solution stands in for a program.
+      const copies = programs.map(({ machine, path, content }) => {
+        const text = typeof content === 'string' ? content : new TextDecoder().decode(content);
+        return setAside(this.#context.lesson.id, `file:${machine}:${path}`, text);
+      });
+      const solving = () => this.#solveBefore(stepId, options);
+      await keepingFiles(this.#lab, programs, solving).finally(() => {
+        for (const remove of copies) remove();
+      });
+    });
+  }
+
+  async #solveBefore(stepId: string, options: CatchUpOptions): Promise<void> {
     for (const { id, title } of this.#context.lesson.lab.steps) {
       if (id === stepId) return;
       if (this.passed.has(id) && options.isThorough !== true) continue;
