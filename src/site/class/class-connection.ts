@@ -37,6 +37,12 @@ export function newMessageId(): string {
 /** A server that stores nothing for so long may be gone without having closed the connection. */
 const patienceMs = 10_000;
 
+/**
+ * A computer that sleeps or leaves the network closes no connection, and a browser would wait for minutes. So a socket
+ * that was silent for this long gets a ping, and is dropped if it stays silent as long again.
+ */
+const silenceMs = 8_000;
+
 /** The WebSocket to the class. Reconnects until it is closed. */
 export class ClassConnection {
   readonly #events: ClassEvents;
@@ -45,6 +51,9 @@ export class ClassConnection {
   #socket: WebSocket | undefined;
   /** Several servers can share a class. If one is down, another one knows the way. */
   #servers: readonly string[] = [siteAddress()];
+  #watchdog: ReturnType<typeof setInterval> | undefined;
+  /** How often the watchdog has run since the last message. */
+  #silentTurns = 0;
   #failures = 0;
   #failuresInARow = 0;
   #isClosed = false;
@@ -94,12 +103,14 @@ export class ClassConnection {
 
   close(): void {
     this.#isClosed = true;
+    clearInterval(this.#watchdog);
     this.#socket?.close();
   }
 
   /** Does not wait for the server to confirm the close, which takes long in a broken network. */
   #drop(reason = ''): void {
     if (this.#socket === undefined) return;
+    clearInterval(this.#watchdog);
     this.#socket.onclose = null;
     this.#socket.close();
     this.#socket = undefined;
@@ -142,7 +153,10 @@ export class ClassConnection {
     const server = this.#servers[this.#failures % this.#servers.length] ?? siteAddress();
     const socket = new WebSocket(`${server.replace(/^http/, 'ws')}/classroom`);
     this.#socket = socket;
+    this.#silentTurns = 0;
+    this.#watchdog = setInterval(() => this.#watch(), silenceMs);
     socket.onopen = () => {
+      this.#silentTurns = 0;
       this.#wasOpen = true;
       this.enter();
     };
@@ -150,7 +164,16 @@ export class ClassConnection {
     socket.onclose = ({ reason }) => this.#drop(reason);
   }
 
+  #watch(): void {
+    // A request has its own time limit, and a long response arrives as one message.
+    if (0 < this.#waiting.size) return;
+    this.#silentTurns += 1;
+    if (this.#socket?.readyState !== WebSocket.OPEN || 2 < this.#silentTurns) this.#drop();
+    else if (this.#silentTurns === 2) this.#write({ type: 'ping' });
+  }
+
   #receive(message: ServerMessage): void {
+    this.#silentTurns = 0;
     if (message.type === 'servers') {
       // Behind an https load balancer, the browser would refuse a WebSocket to a server's own http address.
       const scheme = siteAddress().startsWith('https') ? 'https' : 'http';

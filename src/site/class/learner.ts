@@ -4,8 +4,10 @@ import { lang } from '../i18n/page-language.ts';
 import { watchCurrentStep } from '../islands/current-step.ts';
 import { drillSolved, solutionShown, stepChecked } from '../islands/page-signals.ts';
 import { siteUrl } from '../site-url.ts';
+import { isAided } from '../work/shown-steps.ts';
 import { readClassToken } from './class-token.ts';
 import { markAssignedSteps } from './learner/assigned-steps.tsx';
+import { stampNow } from './learner/class-clock.ts';
 import { showClassControl } from './learner/class-control.tsx';
 import { fileSync } from './learner/file-sync.ts';
 import { followInstructor, lessonOfPage } from './learner/following.ts';
@@ -22,7 +24,14 @@ if (lessonOfPage !== undefined) {
   markAssignedSteps(lessonOfPage);
 }
 drillSolved.listen((step) =>
-  outbox.add({ type: 'checked', lesson: solvedStepKey.id, step, passed: true, found: '' }),
+  outbox.add({
+    type: 'checked',
+    lesson: solvedStepKey.id,
+    step,
+    passed: true,
+    found: '',
+    stamp: stampNow(),
+  }),
 );
 
 // After a sign-out, neither another tab nor the Back button may show the learner's lab.
@@ -45,9 +54,11 @@ function reportWork(lesson: string): void {
       passed,
       found: found.slice(0, 500),
       expected: expected.slice(0, 500),
+      stamp: stampNow(),
+      isAided: isAided(`${lesson}#${step}`),
     });
   });
-  solutionShown.listen((step) => outbox.add({ type: 'show-me', lesson, step }));
+  solutionShown.listen((step) => outbox.add({ type: 'show-me', lesson, step, stamp: stampNow() }));
   const current = signal<string | null>(null);
   watchCurrentStep((step) => {
     current.value = step;

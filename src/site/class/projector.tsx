@@ -21,7 +21,6 @@ let isLocked = false;
 const screenPlace = part('screen').appendChild(document.createElement('div'));
 
 render(<Countdown timer={timer} texts={texts} />, part('timer'));
-part('address').textContent = fill(texts.joinAt, { address: `${siteAddress()}/class` });
 
 const { learners } = followClass({ type: 'observe', token }, onMessage);
 
@@ -49,7 +48,9 @@ function onMessage(message: ServerMessage): void {
 }
 
 function drawCode(): void {
-  part('code').textContent = isLocked ? texts.ownCode : code;
+  const address = `${siteAddress()}/class`;
+  part('address').textContent = fill(isLocked ? texts.joinAtLocked : texts.joinAt, { address });
+  part('code').textContent = isLocked ? '' : code;
   const picture = renderSVG(`${siteAddress()}/class#${isLocked ? '' : code}`, { border: 2 });
   render(
     <img alt={texts.qrCode} src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />,

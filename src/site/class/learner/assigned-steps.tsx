@@ -32,12 +32,15 @@ export function AssignedSteps({ assignment, grade }: StepsProps): VNode {
   const row = (stepKey: string) => {
     const source = sourceOf(stepKey);
     const isLost = source !== null && !earnsPoints(source, assignment);
+    const isUnsent = source === null && membership.unsentSteps.includes(stepKey);
     return (
       <li key={stepKey} data-passed={source === null || isLost ? undefined : ''}>
         <span class="log-cell">{stepNumber(stepKey)}</span>
         <span>
           <a href={addressOf(stepKey)}>{stepTitle(stepKey)}</a>{' '}
           <small data-trouble={isLost}>{source && (isLost ? texts[source] : texts.reported)}</small>
+          {isUnsent && <small>{texts.notSentYet}</small>}
+          {grade?.mayRedo?.includes(stepKey) && <small class="class-redo">{texts.mayRedo}</small>}
         </span>
       </li>
     );

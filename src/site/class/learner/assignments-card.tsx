@@ -6,6 +6,7 @@ import { deadlinesOf, failuresOf } from '../../../class/grades/grade-words.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
+import { lang } from '../../i18n/page-language.ts';
 import { listOf } from '../../work/file-list.ts';
 import { flush, flushTab } from '../../work/flush.ts';
 import { GradeAccount } from '../grade-account.tsx';
@@ -14,13 +15,13 @@ import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
 import { AssignedSteps } from './assigned-steps.tsx';
 import { openStepsOf, questionBeforeSubmitting } from './before-submitting.ts';
 import { confirmFiles } from './confirm-files.ts';
-import { loadTitles, stepTitle } from './course-titles.ts';
+import { stepTitle } from './course-titles.ts';
 import { fileSync, namesOf } from './file-sync.ts';
 import { membership } from './membership.ts';
 import { texts } from './texts.ts';
 
 /** Resolves with the outcome in words. */
-async function submit({ id, steps }: Assignment): Promise<string> {
+async function submit({ id, steps }: Assignment, base: string | null): Promise<string> {
   const lessons = lessonsOf(steps);
   const unsaved = unsavedIn(lessons);
   if (0 < unsaved.length) return fill(texts.saveBeforeHandIn, { names: unsaved.join(', ') });
@@ -36,11 +37,13 @@ async function submit({ id, steps }: Assignment): Promise<string> {
   )
     return '';
   if (!(await confirmFiles(files))) return '';
-  const { outcome } = await membership.connection.request(
-    { type: 'hand-in', assignment: id, files },
+  const { outcome, result } = await membership.connection.request(
+    { type: 'hand-in', assignment: id, base, files },
     30_000,
   );
   if (outcome === 'closed') return texts.isClosed;
+  if (outcome === 'conflict') return texts.handInConflict;
+  if (result === 'unchanged') return texts.handInUnchanged;
   if (outcome !== 'stored') return outcome === 'too-fast' ? texts.handInLater : texts.notHandedIn;
   const names = namesOf(Object.values(files).flatMap((each) => Object.keys(listOf(each))));
   const rest = leftOut.length === 0 ? '' : fill(texts.handInLeftOut, { names: namesOf(leftOut) });
@@ -69,12 +72,13 @@ function Feedback({
   const { handIn, comment, recheck } = grade;
   return (
     <>
-      {failuresOf(assignment, grade).map(({ place, found }) => (
+      {failuresOf(assignment, grade, lang).map(({ place, found }) => (
         <p key={place} data-trouble="true">
           {fill(texts.recheckFailed, { step: stepTitle(place), found })}
         </p>
       ))}
       {recheck && <p>{recheck === 'waiting' ? texts.recheckWaiting : texts.recheckUnchecked}</p>}
+      {grade.delays?.some(({ excuse }) => excuse === undefined) && <p>{texts.arrivedLate}</p>}
       {handIn?.isOld && <p data-trouble="true">{texts.handInIsOld}</p>}
       {handIn?.isAfterMark && <p>{texts.markIsOld}</p>}
       {comment && <blockquote class="class-comment">{comment}</blockquote>}
@@ -113,7 +117,6 @@ function Terms({
 
 export function AssignmentCard({ assignment }: { readonly assignment: Assignment }): VNode {
   const [news, setNews] = useState('');
-  useEffect(loadTitles, []);
   const { title } = assignment;
   const grade = gradeIn({ grades: membership.grades.value }, assignment);
   const { closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
@@ -125,11 +128,17 @@ export function AssignmentCard({ assignment }: { readonly assignment: Assignment
     status.current?.scrollIntoView({ block: 'nearest' });
   }, [news, grade?.handIn?.id]);
   const send = async () => {
-    const context = { texts, nowMs: membership.nowMs.value, titleOf: stepTitle };
+    if (membership.trouble.value !== '') return setNews(texts.handInOffline);
+    const context = {
+      texts,
+      nowMs: membership.nowMs.value,
+      titleOf: stepTitle,
+      unsent: membership.unsentSteps,
+    };
     const question = questionBeforeSubmitting(assignment, grade, context);
     if (question !== '' && !(await ask(question))) return;
     setNews(texts.handingIn);
-    setNews(await submit(assignment).catch(() => texts.unreadable));
+    setNews(await submit(assignment, grade?.handIn?.id ?? null).catch(() => texts.unreadable));
   };
   const takeBack = async () => {
     if (grade?.handIn && (await ask(texts.withdrawSure, texts.withdraw)))

@@ -8,6 +8,8 @@ interface Context {
   readonly texts: ClassTexts;
   /** The server's time. */
   readonly nowMs: number;
+  /** The passed steps that are still on their way to the class. */
+  readonly unsent?: readonly string[];
   titleOf(stepKey: string): string;
 }
 
@@ -21,10 +23,10 @@ export function openStepsOf({ steps }: Assignment, grade: Grade | undefined): re
 export function questionBeforeSubmitting(
   assignment: Assignment,
   grade: Grade | undefined,
-  { texts, nowMs, titleOf }: Context,
+  { texts, nowMs, unsent = [], titleOf }: Context,
 ): string {
   const { steps, latePercent: percent } = assignment;
-  const open = openStepsOf(assignment, grade);
+  const open = openStepsOf(assignment, grade).filter((stepKey) => !unsent.includes(stepKey));
   const { dueAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
   const titles = [...new Set(open.map(titleOf))];
   const list = titles

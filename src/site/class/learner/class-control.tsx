@@ -14,9 +14,12 @@ import { openStepsOf } from './before-submitting.ts';
 import { HintCard, LeadCard, PollCard, RequestCard, ShownCard } from './board-cards.tsx';
 import { membership } from './membership.ts';
 import { AccountCard, MovedCard, QuestionCard } from './own-cards.tsx';
+import { loadHomeworkWriter } from './save-homework.ts';
 import { texts } from './texts.ts';
+import { UnsentCard } from './unsent-card.tsx';
+import { VersionsCard } from './versions-card.tsx';
 
-type Card = 'account' | 'question' | 'assignments' | 'news';
+type Card = 'account' | 'question' | 'assignments' | 'news' | 'versions' | 'unsent';
 
 const timer = new ClassTimer();
 /** The assignment that a learning platform or the start page has opened. The panel shows it above the others. */
@@ -72,6 +75,10 @@ export function showClassControl(): void {
     if (board !== undefined) timer.take(board);
     classList.toggle('is-show-me-off', board?.isShowMeOff ?? readClassItem('show-me') === 'off');
   });
+  membership.assignments.subscribe(({ length }) => {
+    // If it fails to load, saving a file says so.
+    if (0 < length) loadHomeworkWriter().catch(() => undefined);
+  });
   render(<Control />, control);
   render(<Panel />, panel);
   const reminder = document.createElement('div');
@@ -86,9 +93,20 @@ function isToDo(assignment: Assignment): boolean {
   return !isClosed && !grade?.handIn && 0 < openStepsOf(assignment, grade).length;
 }
 
-/** Leads from the start page, where a learner arrives after joining, to the newest unfinished assignment. */
+/** Returns the assignments that are due next first, then the others, newest first. */
+function byUrgency(): Assignment[] {
+  const rankOf = (assignment: Assignment) => {
+    const grade = gradeIn({ grades: membership.grades.value }, assignment);
+    const { dueAtMs, closesAtMs } = deadlinesOf(assignment, grade?.extendedToMs);
+    const atMs = dueAtMs ?? closesAtMs ?? 0;
+    return atMs < membership.nowMs.value ? Number.MAX_SAFE_INTEGER : atMs;
+  };
+  return membership.assignments.value.toReversed().sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Leads from the start page, where a learner arrives after joining, to the unfinished assignment that is due next. */
 function Reminder(): VNode | null {
-  const assignment = membership.assignments.value.findLast(isToDo);
+  const assignment = byUrgency().find(isToDo);
   if (assignment === undefined) return null;
   const open = () => {
     launched.value = assignment.id;
@@ -148,7 +166,9 @@ function Control(): VNode {
         label={trouble.value || fill(texts.inClass, { name: me.value?.name })}
       />
       {trouble.value !== '' && 0 < count && (
-        <strong role="status">{fill(texts.unsent, { count })}</strong>
+        <span role="status">
+          <Opener card="unsent" label={fill(texts.unsent, { count })} />
+        </span>
       )}
       <Countdown timer={timer} texts={texts} />
       {0 < membership.assignments.value.length && (
@@ -204,6 +224,24 @@ function ClaimCard(): VNode {
   );
 }
 
+function OpenedCards(): VNode {
+  const card = opened.value;
+  const isAboutWork = card === 'account' || card === 'assignments';
+  const isAway = membership.trouble.value === texts.lost;
+  return (
+    <>
+      {(card === 'unsent' || (isAboutWork && isAway)) && <UnsentCard />}
+      {card === 'account' && <AccountCard onVersions={() => (opened.value = 'versions')} />}
+      {card === 'versions' && <VersionsCard />}
+      {card === 'question' && <QuestionCard />}
+      {card === 'assignments' &&
+        byUrgency()
+          .sort((a, b) => Number(b.id === launched.value) - Number(a.id === launched.value))
+          .map((each) => <AssignmentCard key={each.id} assignment={each} />)}
+    </>
+  );
+}
+
 function Panel(): VNode | null {
   if (!isOpen.value) return null;
   const { announcement, poll, lead, shown } = membership.board.value ?? {};
@@ -217,13 +255,7 @@ function Panel(): VNode | null {
       {request.value && <RequestCard {...request.value} />}
       {0 < membership.unclaimed.value.length && <ClaimCard />}
       <MovedCard />
-      {opened.value === 'account' && <AccountCard />}
-      {opened.value === 'question' && <QuestionCard />}
-      {opened.value === 'assignments' &&
-        membership.assignments.value
-          .toReversed()
-          .sort((a, b) => Number(b.id === launched.value) - Number(a.id === launched.value))
-          .map((each) => <AssignmentCard key={each.id} assignment={each} />)}
+      <OpenedCards />
       {membership.fileNews.value && <section>{membership.fileNews.value}</section>}
       {membership.diskNews.value && <section>{membership.diskNews.value}</section>}
       {question.value === 'answered' && <section>{texts.answered}</section>}

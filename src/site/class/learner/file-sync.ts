@@ -13,6 +13,7 @@ import {
 } from '../../islands/page-signals.ts';
 import { storageName } from '../../site-url.ts';
 import { type FileList, filesOf, listOf } from '../../work/file-list.ts';
+import { flush } from '../../work/flush.ts';
 import {
   hashesOf,
   hashOfText,
@@ -22,7 +23,8 @@ import {
   withTaken,
 } from '../../work/merge-files.ts';
 import {
-  changeLessons,
+  changeProgress,
+  flushProgress,
   lessonsWithProgress,
   type StoredProgress,
 } from '../../work/progress-store.ts';
@@ -46,10 +48,18 @@ const retryMs = 15_000;
 /** Keeps the requests below the server's limit of 20 a second. */
 const pauseMs = 100;
 
+/**
+ * By lesson: what this tab has seen, while the browser could not store it or the files. A stored note must never be
+ * newer than the stored files: after a reload, their older text would pass for an edit and replace the class's.
+ */
+const unstored = new Map<string, Pick<Seen, 'version' | 'hashes'>>();
+
 /** Keeps the learner's edited files the same in this browser and in the class. */
 class FileSync {
   /** Grows after each round, so that views can read the state again. */
   readonly rounds = signal(0);
+  /** The lessons whose failure the learner has been told of. */
+  readonly #failing = new Set<string>();
   #running: Promise<void> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -74,12 +84,19 @@ class FileSync {
   run(): Promise<void> {
     this.#running = this.#running.then(async () => {
       const remote = Object.keys(membership.savedVersions.value ?? {});
-      const own = await lessonsWithProgress().catch(() => []);
+      const own = await lessonsWithProgress().catch(() => {
+        note(texts.unreadable);
+        return [];
+      });
       for (const lesson of new Set([...own, ...remote].filter(isLessonId))) {
         if (!isSignedIn()) return;
         // Each seed is a lab of its own, and its files are of no use elsewhere.
         if (isDrill(lesson)) continue;
-        const isDone = await syncLesson(lesson).catch(() => false);
+        const isDone = await syncLesson(lesson).catch((error: Error) => {
+          if (!this.#failing.has(lesson)) note(fill(texts.filesNotSent, { cause: error.message }));
+          this.#failing.add(lesson);
+          return false;
+        });
         if (!isDone) this.#runIn(retryMs);
       }
       this.rounds.value += 1;
@@ -118,15 +135,50 @@ async function syncLesson(lesson: string): Promise<boolean> {
   const { version, files } = read.result as SavedLesson;
   const theirs = listOf(files);
   const give = await takeFiles(lesson, theirs);
-  remember(lesson, { version, hashes: hashesOf(theirs) });
+  await rememberVersion(lesson, version, theirs);
   const { list, leftOut } = fitFiles(theirs, give, lessonBytesMax);
   if (0 < leftOut.length) note(fill(texts.filesLeftOut, { names: namesOf(leftOut) }));
   if (leftOut.length === Object.keys(give).length) return true;
   const request = { type: 'save-files', lesson, base: version, files: filesOf(list) } as const;
   const { outcome, result } = await connection.request(request);
   if (outcome === 'too-large') note(texts.filesFull);
-  if (outcome === 'stored') remember(lesson, { version: String(result), hashes: hashesOf(list) });
+  if (outcome === 'stored') await rememberVersion(lesson, String(result), list);
   return outcome === 'stored' || outcome === 'too-large';
+}
+
+async function rememberVersion(
+  lesson: string,
+  version: string | null,
+  files: FileList,
+): Promise<void> {
+  const seen = { version, hashes: hashesOf(files) };
+  unstored.set(lesson, seen);
+  if ((await flushProgress()) && remember(lesson, seen)) unstored.delete(lesson);
+}
+
+/**
+ * Makes a text the current content of a file, in the lab and in the class. Returns false, and changes nothing, unless
+ * the class has the text that it replaces.
+ */
+export async function restoreFile(lesson: string, key: string, text: string): Promise<boolean> {
+  if (!(await flush([lesson]))) return false;
+  await fileSync.run();
+  const current = (await readEditedFiles(lesson))[key];
+  if (current !== undefined && !isStoredInClass(lesson, key, current)) return false;
+  const nowMs = Date.now();
+  await changeFiles(lesson, (progress) => withTaken(progress, { [key]: text }, nowMs));
+  return true;
+}
+
+/** Returns the files whose last edit the class does not have. */
+export async function unsentFiles(): Promise<readonly string[]> {
+  const lessons = (await lessonsWithProgress()).filter((id) => isLessonId(id) && !isDrill(id));
+  const all = lessons.map(async (lesson) =>
+    Object.entries(await readEditedFiles(lesson)).flatMap(([key, text]) =>
+      isOwnWork(key) && !isStoredInClass(lesson, key, text) ? key : [],
+    ),
+  );
+  return (await Promise.all(all)).flat();
 }
 
 function rememberDeletion({ lessonId, machine, path }: Deletion): void {
@@ -165,16 +217,17 @@ async function passOnOldNotes(lesson: string): Promise<void> {
   if (forMachines.length === 0) return;
   await changeFiles(lesson, (progress) => ({
     ...progress,
-    incoming: [...(progress.incoming ?? []), ...forMachines],
+    incoming: [...new Set([...(progress.incoming ?? []), ...forMachines])],
   }));
-  remember(lesson, { forMachines: [] });
+  if (await flushProgress()) remember(lesson, { forMachines: [] });
 }
 
+/** With a full storage, the change counts in this tab. */
 async function changeFiles(
   id: string,
   change: (progress: StoredProgress) => StoredProgress,
 ): Promise<void> {
-  await changeLessons([[{ id, contentHash: '' }, change]]);
+  await changeProgress({ id, contentHash: '' }, change);
   filesArrived.send();
 }
 
@@ -192,11 +245,16 @@ function keyOf(lesson: string): string {
 }
 
 function seenOf(lesson: string): Seen {
+  return { ...storedSeenOf(lesson), ...unstored.get(lesson) };
+}
+
+function storedSeenOf(lesson: string): Seen {
   const stored = parseJson(workItems.read(keyOf(lesson)) ?? '{}') as Partial<Seen>;
   return { version: null, hashes: {}, forMachines: [], ...stored };
 }
 
-function remember(lesson: string, change: Partial<Seen>): void {
-  if (isSignedIn())
-    workItems.write(keyOf(lesson), JSON.stringify({ ...seenOf(lesson), ...change }));
+/** Returns whether the change is stored. */
+function remember(lesson: string, change: Partial<Seen>): boolean {
+  const text = JSON.stringify({ ...storedSeenOf(lesson), ...change });
+  return isSignedIn() && workItems.write(keyOf(lesson), text);
 }

@@ -1,18 +1,12 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
-import { ask } from '../../frame/ask.ts';
-import { download } from '../../islands/download.ts';
 import { listOf } from '../../work/file-list.ts';
-import { flush } from '../../work/flush.ts';
 import { readProgress } from '../../work/progress-store.ts';
-import { wasShown } from '../../work/shown-steps.ts';
 import { assignable } from '../lesson-index.ts';
 import { part } from '../page-part.ts';
 import { type Fields, submitted } from '../shared-views.tsx';
-import { collectFiles, unsavedIn } from '../work/collect-work.ts';
-import { safeName } from '../work/file-names.ts';
-import { confirmFiles } from './confirm-files.ts';
+import { saveHomework } from './save-homework.ts';
 import { texts } from './texts.ts';
 
 /** The page that saves a submission file. It needs no class, so it works on any copy of the course. */
@@ -35,33 +29,9 @@ async function readBegun(): Promise<readonly Begun[]> {
 }
 
 /** Resolves with the outcome in words. */
-async function save(field: Fields): Promise<string> {
-  // The learner may have gone on in another tab.
+function save(field: Fields): Promise<string> {
   const lessons = assignable.map(({ id }) => id).filter((id) => field(id) === 'on');
-  if (!(await flush(lessons)) && !(await ask(`${texts.tabIsSilent} ${texts.handInAnyway}`)))
-    return '';
-  const chosen = (await readBegun()).filter(({ id }) => field(id) === 'on');
-  if (chosen.length === 0) return texts.chooseLesson;
-  const unsaved = unsavedIn(chosen.map(({ id }) => id));
-  if (0 < unsaved.length) return fill(texts.saveBeforeHandIn, { names: unsaved.join(', ') });
-  const { writeHomeworkFile } = await import('../../../class/work/homework-file.ts');
-  const { files, leftOut } = await collectFiles(chosen.map(({ id }) => id));
-  if (!(await confirmFiles(files))) return '';
-  const passed = chosen.flatMap((each) => each.passed);
-  const person = { number: field('number'), name: field('name') };
-  const submission = {
-    ...person,
-    savedAtMs: Date.now(),
-    passed,
-    helped: passed.filter(wasShown),
-    files,
-  };
-  download(
-    `${safeName(`hand-in ${person.number} ${person.name}`)}.json`,
-    writeHomeworkFile(submission),
-  );
-  const rest = leftOut.length === 0 ? '' : fill(texts.handInLeftOut, { names: leftOut.join(', ') });
-  return `${texts.handInSaved} ${rest}`;
+  return saveHomework({ number: field('number'), name: field('name') }, lessons);
 }
 
 function Homework({ begun }: { readonly begun: readonly Begun[] }): VNode {

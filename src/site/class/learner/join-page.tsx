@@ -9,6 +9,7 @@ import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { siteAddress, siteUrl } from '../../site-url.ts';
+import { canStoreItems } from '../../work/stored-item.ts';
 import { ClassConnection } from '../class-connection.ts';
 import { readClassItem, readClassToken, storeClassToken } from '../class-token.ts';
 import { part } from '../page-part.ts';
@@ -34,6 +35,11 @@ let connection: ClassConnection | undefined;
 
 function enter(first: EntryMessage): void {
   if (connection !== undefined) return;
+  // Without its token, the next page would be signed out, and a learner who joined by name would be lost.
+  if (!canStoreItems()) {
+    giveUp(texts.storageBlocked);
+    return;
+  }
   status.value = texts.connecting;
   isRefused.value = false;
   let entry = first;

@@ -15,6 +15,8 @@ import { ClassConnection, type Outcome } from '../class-connection.ts';
 import { readClassItem, readClassToken, storeClassItem } from '../class-token.ts';
 import { readStakes } from '../point-cost.ts';
 import { refusalText } from '../refusal.ts';
+import { noteServerTime } from './class-clock.ts';
+import { loadTitles } from './course-titles.ts';
 import { rememberClass } from './my-classes.ts';
 import { type LastingMessage, Outbox } from './outbox.ts';
 import { labOfPage, ScreenSender } from './screen-sender.ts';
@@ -83,6 +85,14 @@ class Membership {
     setInterval(() => (this.nowMs.value = Date.now() + this.#serverAheadMs), 30_000);
   }
 
+  /** The passed steps that have not reached the class. */
+  get unsentSteps(): readonly string[] {
+    const passed = this.outbox.unsent.value.flatMap((each) =>
+      each.type === 'checked' && each.passed ? `${each.lesson}#${each.step}` : [],
+    );
+    return [...new Set(passed)];
+  }
+
   isOverdue(assignment: Assignment): boolean {
     const grade = gradeIn({ grades: this.grades.value }, assignment);
     return isOverdue(assignment, grade, this.nowMs.value);
@@ -97,7 +107,14 @@ class Membership {
     for (const stepKey of isOwn ? stepKeys : []) {
       const [lesson = '', step = ''] = stepKey.split('#');
       if (wasShown(stepKey)) this.outbox.add({ type: 'show-me', lesson, step });
-      this.outbox.add({ type: 'checked', lesson, step, passed: true, found: '' });
+      this.outbox.add({
+        type: 'checked',
+        lesson,
+        step,
+        passed: true,
+        found: '',
+        isAided: wasShown(stepKey),
+      });
     }
   }
 
@@ -106,9 +123,7 @@ class Membership {
     const known = new Set([
       ...this.confirmed.value,
       ...(readClassItem('disowned')?.split(' ') ?? []),
-      ...this.outbox.unsent.value.flatMap((each) =>
-        each.type === 'checked' && each.passed ? `${each.lesson}#${each.step}` : [],
-      ),
+      ...this.unsentSteps,
     ]);
     this.unclaimed.value = ticks.filter(
       (stepKey) => !known.has(stepKey) && stepKeyPattern.test(stepKey),
@@ -134,7 +149,7 @@ class Membership {
         storeClassItem('user', message.user);
         rememberClass(message);
         void takeTicks(message);
-        this.#findUnclaimed().catch(() => undefined);
+        this.#findUnclaimed().catch(() => (this.fileNews.value = texts.unreadable));
         void this.outbox.flush();
         return;
       case 'waiting':
@@ -159,6 +174,9 @@ class Membership {
           message.type === 'removed' ? texts.removed : refusalText(message.reason, texts),
         );
         return;
+      case 'pong':
+        this.#setClock(message.nowMs);
+        return;
       default:
         this.#show(message);
     }
@@ -168,8 +186,7 @@ class Membership {
     switch (message.type) {
       case 'board':
         this.board.value = message.board;
-        this.nowMs.value = message.board.nowMs;
-        this.#serverAheadMs = message.board.nowMs - Date.now();
+        this.#setClock(message.board.nowMs);
         storeClassItem('show-me', message.board.isShowMeOff ? 'off' : undefined);
         return;
       case 'saved':
@@ -177,6 +194,8 @@ class Membership {
         return;
       case 'assignments':
         this.assignments.value = message.assignments;
+        // The server may be gone when the learner opens them.
+        if (0 < message.assignments.length) loadTitles();
         this.#storeStakes();
         return;
       case 'grades':
@@ -212,6 +231,12 @@ class Membership {
       default:
       // Other messages are for instructors.
     }
+  }
+
+  #setClock(nowMs: number): void {
+    this.nowMs.value = nowMs;
+    this.#serverAheadMs = nowMs - Date.now();
+    if (readClassToken() === this.token) noteServerTime(nowMs);
   }
 
   #storeStakes(): void {

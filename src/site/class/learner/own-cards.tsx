@@ -45,7 +45,7 @@ export function QuestionCard(): VNode {
   );
 }
 
-export function AccountCard(): VNode {
+export function AccountCard({ onVersions }: { onVersions(): unknown }): VNode {
   const me = membership.me.value;
   const leave = async () =>
     (await ask(texts.leaveSure, texts.leave)) && membership.connection.send({ type: 'leave' });
@@ -54,6 +54,9 @@ export function AccountCard(): VNode {
       <strong>{membership.trouble.value || me?.name}</strong>
       {me?.title && <p>{me.title}</p>}
       <small>{texts.whatIsSeen}</small>
+      <p class="class-actions">
+        <Button label={texts.earlierVersions} onClick={onVersions} />
+      </p>
       {me && membership.hasCluster.value && (
         <p>
           {texts.classCluster} <code>classroom:9092</code>{' '}

@@ -1,11 +1,13 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import type { OwnerMessage } from '../../../class/messages/client-messages.ts';
 import { backupBytesMax } from '../../../class/work/work-limits.ts';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { download } from '../../islands/download.ts';
 import { FileField } from '../shared-views.tsx';
 import { safeName } from '../work/file-names.ts';
+import { RequestError } from './causes.ts';
 import { owning } from './owning.ts';
 import { Action, RequestForm } from './requests.tsx';
 import { teaching } from './teaching.ts';
@@ -41,8 +43,19 @@ async function check(file: File): Promise<Checked> {
   });
 }
 
+/** Returns false if a learner has joined that class meanwhile. */
+async function fillsFirstClass(message: OwnerMessage): Promise<boolean> {
+  try {
+    await owning.request(0, message);
+    return true;
+  } catch (error) {
+    if (error instanceof RequestError && error.outcome === 'conflict') return false;
+    throw error;
+  }
+}
+
 /** Returns the request, or '' if the owner takes it back. */
-async function restore({ text, title }: Checked): Promise<'' | (() => Promise<string>)> {
+async function restore({ text, title }: Checked): Promise<'' | (() => Promise<void>)> {
   const isHere = Object.values(owning.classes.value).some(
     (each) => each.title === title && 0 < each.learnerCount && !each.isArchived,
   );
@@ -51,8 +64,14 @@ async function restore({ text, title }: Checked): Promise<'' | (() => Promise<st
     title: title.slice(0, 50),
     day: new Date().toLocaleDateString('sv'),
   });
-  const renaming = isHere ? [{ type: 'name-class', title: copy } as const] : [];
-  return () => owning.add({ type: 'restore-backup', text }, ...renaming);
+  return async () => {
+    // A new server has an empty first class, which the owner's link opens.
+    const message = { type: 'restore-backup', text } as const;
+    if (!isHere && owning.classes.value[0]?.isEmpty && (await fillsFirstClass(message))) return;
+    const classNumber = await owning.add();
+    await owning.request(classNumber, message);
+    if (isHere) await owning.request(classNumber, { type: 'name-class', title: copy });
+  };
 }
 
 export function Restore(): VNode {

@@ -19,5 +19,26 @@ export const causes: Readonly<Record<Outcome, string>> = {
   'too-fast': texts.notConfirmed,
   'too-many-assignments': texts.tooManyAssignments,
   'too-many-classes': texts.tooManyClasses,
+  unreachable: texts.unreachable,
   'cluster-failed': texts.clusterFailed,
 };
+
+/** A request that the server has not stored. Its message is the cause in words. */
+export class RequestError extends Error {
+  override readonly name = 'RequestError';
+  readonly outcome: Outcome;
+
+  constructor(outcome: Outcome) {
+    super(causes[outcome]);
+    this.outcome = outcome;
+  }
+}
+
+/** Returns a handler that gives one outcome a more exact text. It throws every error again. */
+export function explain(outcome: Outcome, text: string): (error: unknown) => never {
+  return (error) => {
+    throw error instanceof RequestError && error.outcome === outcome
+      ? new Error(text, { cause: error })
+      : error;
+  };
+}

@@ -58,7 +58,8 @@ function NewClass(): VNode {
         read={(field) =>
           field('title') === ''
             ? texts.badName
-            : () => owning.add({ type: 'name-class', title: field('title') })
+            : async () =>
+                owning.request(await owning.add(), { type: 'name-class', title: field('title') })
         }
       >
         <TitleField title="" />

@@ -17,7 +17,7 @@ export async function downloadSheet(
       `${safeName(`${name} ${teaching.view.value?.room.title ?? ''}`)}.${format}`,
       format === 'csv' ? gradebookCsv(rows) : await gradebookXlsx(rows, name),
     );
-  } catch {
-    teaching.notice.value = texts.notDownloaded;
+  } catch (error) {
+    teaching.notice.value = `${texts.notDownloaded} (${(error as Error).message})`;
   }
 }

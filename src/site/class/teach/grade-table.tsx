@@ -1,17 +1,17 @@
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { gradeIn } from '../../../class/grades/assignment-rows.ts';
+import { gradeIn, pointsOf } from '../../../class/grades/assignment-rows.ts';
 import type { Grade } from '../../../class/grades/grade.ts';
-import { isOverdue } from '../../../class/grades/grade-words.ts';
+import { isOpen, isOverdue } from '../../../class/grades/grade-words.ts';
 import { hardestSteps } from '../../../class/grades/hardest-steps.ts';
 import { roundPoints } from '../../../class/grades/round-points.ts';
 import type { LearnerView } from '../../../class/messages/server-messages.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
 import { fill } from '../../../ui/translate.ts';
 import { titleOfStep } from '../lesson-index.ts';
-import { timeText } from '../shared-views.tsx';
+import { shortTimeText, timeText } from '../shared-views.tsx';
 import { SubmissionPanel } from './assignments/submission-panel.tsx';
-import { searched, selection } from './selection.tsx';
+import { LearnerHeader, searched, selection } from './selection.tsx';
 import type { ViewProps } from './teaching.ts';
 import { texts } from './texts.ts';
 
@@ -27,15 +27,15 @@ function open(learner: LearnerView, assignment: string): void {
 const sumOf = (all: readonly { readonly points: number }[]) =>
   roundPoints(all.reduce((sum, { points }) => sum + points, 0));
 
-/** A row for each learner and a column for each assignment. */
+/** A row for each learner and a column for each assignment that has opened. */
 export function GradeTable({ view: { learners, room, nowMs } }: ViewProps): VNode {
-  const { assignments } = room;
+  const assignments = room.assignments.filter((each) => isOpen(each, nowMs));
   return (
     <div class="teach-scroll" tabIndex={0}>
       <table class="teach-grades">
         <thead>
           <tr>
-            <th scope="col">{texts.learner}</th>
+            <LearnerHeader />
             <th scope="col">
               {texts.total} ({sumOf(assignments)})
             </th>
@@ -53,30 +53,18 @@ export function GradeTable({ view: { learners, room, nowMs } }: ViewProps): VNod
                 {learner.name} <small>{learner.number}</small>
               </th>
               <td>
-                <strong>{sumOf(learner.grades)}</strong>
+                <strong>
+                  {sumOf(assignments.flatMap((each) => gradeIn(learner, each) ?? []))}
+                </strong>
               </td>
-              {assignments.map((assignment) => {
-                const grade = gradeIn(learner, assignment);
-                const note = noteOn(assignment, grade, nowMs);
-                const submission = grade?.handIn;
-                return (
-                  <td key={assignment.id}>
-                    <button
-                      type="button"
-                      title={
-                        submission
-                          ? fill(texts.handedInAt, { time: timeText(submission.atMs) })
-                          : undefined
-                      }
-                      onClick={() => open(learner, assignment.id)}
-                    >
-                      {grade?.points ?? '–'} {/* A screen reader reads the title instead. */}
-                      {submission && <small aria-hidden="true">{texts.submitted}</small>}{' '}
-                      {note && <mark>{note}</mark>}
-                    </button>
-                  </td>
-                );
-              })}
+              {assignments.map((assignment) => (
+                <GradeCell
+                  key={assignment.id}
+                  learner={learner}
+                  assignment={assignment}
+                  nowMs={nowMs}
+                />
+              ))}
             </tr>
           ))}
         </tbody>
@@ -85,9 +73,40 @@ export function GradeTable({ view: { learners, room, nowMs } }: ViewProps): VNod
   );
 }
 
+function GradeCell({
+  learner,
+  assignment,
+  nowMs,
+}: {
+  readonly learner: LearnerView;
+  readonly assignment: Assignment;
+  readonly nowMs: number;
+}): VNode {
+  const grade = gradeIn(learner, assignment);
+  const { handIn, extendedToMs } = grade ?? {};
+  const note = noteOn(assignment, grade, nowMs);
+  return (
+    <td>
+      <button
+        type="button"
+        title={handIn ? fill(texts.handedInAt, { time: timeText(handIn.atMs) }) : undefined}
+        onClick={() => open(learner, assignment.id)}
+      >
+        {pointsOf(grade) ?? '–'} {/* A screen reader reads the title instead. */}
+        {handIn && <small aria-hidden="true">{texts.submitted}</small>}{' '}
+        {extendedToMs && (
+          <small>{fill(texts.extendedTo, { time: shortTimeText(extendedToMs) })}</small>
+        )}{' '}
+        {note && <mark>{note}</mark>}
+      </button>
+    </td>
+  );
+}
+
 /** Returns the one thing that most needs the instructor's attention, or ''. */
 function noteOn(assignment: Assignment, grade: Grade | undefined, nowMs: number): string {
   if (grade?.handIn?.isAfterMark) return texts.needsRegrade;
+  if (grade?.earnedIfAccepted !== undefined) return texts.doneEarlier;
   if (grade?.recheck) return grade.recheck === 'waiting' ? texts.waitingMark : texts.uncheckedMark;
   if (grade?.sources.includes('refuted')) return texts.refuted;
   if (grade?.delivery === 'failed' || grade?.delivery === 'not-launched') return texts.notDelivered;
@@ -107,6 +126,7 @@ export function gradeDetails({ view }: ViewProps): VNode | undefined {
         view={view}
         assignment={assignment}
         learner={learner}
+        listed={searched(view.learners)}
       />
     )
   );

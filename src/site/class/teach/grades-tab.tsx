@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { assignmentGradebook } from '../../../class/grades/assignment-rows.ts';
 import { resultsOf, toCsv } from '../../../class/grades/class-results.ts';
 import type { ClassLesson } from '../../../class/grades/current-steps.ts';
+import { isOpen } from '../../../class/grades/grade-words.ts';
 import { type GradeRows, gradebook, pointRows } from '../../../class/grades/gradebook.ts';
 import { canvasGradebook, moodleGradebook } from '../../../class/grades/platform-gradebooks.ts';
 import { fill } from '../../../ui/translate.ts';
@@ -35,7 +36,7 @@ export function GradesTab({ view }: ViewProps): VNode {
     countsHelped: countsHelped.value,
     labels: texts,
   };
-  const { assignments } = room;
+  const assignments = room.assignments.filter((each) => isOpen(each, nowMs));
   const byAssignment =
     0 < assignments.length && !isByLesson.value
       ? { assignments, labels: texts, titleOf: titleOfStep, nowMs, timeOf: sortableTime }
@@ -82,11 +83,14 @@ export function GradesTab({ view }: ViewProps): VNode {
   );
 }
 
-function Downloads({ view: { learners, room }, rows }: ViewProps & { rows(): GradeRows }): VNode {
-  const { assignments } = room;
-  const results = () => resultsOf(teaching.stored.values());
+function Downloads({
+  view: { learners, room, nowMs },
+  rows,
+}: ViewProps & { rows(): GradeRows }): VNode {
+  const assignments = room.assignments.filter((each) => isOpen(each, nowMs));
+  const results = () => resultsOf(teaching.stored.values(), assignments);
   const forMoodle = async () => {
-    await downloadSheet('moodle', 'csv', moodleGradebook(learners, assignments));
+    await downloadSheet('moodle', 'csv', moodleGradebook(learners, assignments, sortableTime));
     const leftOut = learners.filter(({ number }) => number === '').map(({ name }) => name);
     const count = leftOut.length;
     const names = leftOut.slice(0, 5).join(', ') + (5 < count ? ' …' : '');

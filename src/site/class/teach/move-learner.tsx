@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import type { Fields } from '../shared-views.tsx';
+import { explain } from './causes.ts';
 import { owning, titleOf } from './owning.ts';
 import { RequestForm } from './requests.tsx';
 import { teaching } from './teaching.ts';
@@ -20,13 +21,11 @@ export function MoveLearner({
   if (owning.others.length === 0) return null;
   const read = async (field: Fields) => {
     if (!(await ask(fill(texts.moveSure, { name }), texts.move))) return '';
-    return async () => {
-      const cause = await owning.move(learner, Number(field('room')));
-      if (cause !== '') await teaching.request({ type: 'restore', learner });
-      // The panel has closed with the learner.
-      teaching.notice.value = cause;
-      return cause;
-    };
+    const message = { type: 'move', learner, to: Number(field('room')) } as const;
+    return () =>
+      owning
+        .request(teaching.room ?? 0, message)
+        .catch(explain('number-taken', texts.moveNumberTaken));
   };
   return (
     <RequestForm label={texts.move} read={read}>

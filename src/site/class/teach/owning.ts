@@ -3,7 +3,7 @@ import type { OwnerMessage } from '../../../class/messages/client-messages.ts';
 import type { ClassSummary } from '../../../class/messages/server-messages.ts';
 import { fill } from '../../../ui/translate.ts';
 import { ClassConnection } from '../class-connection.ts';
-import { causes } from './causes.ts';
+import { RequestError } from './causes.ts';
 import { teaching } from './teaching.ts';
 import { texts } from './texts.ts';
 
@@ -46,32 +46,19 @@ class Owning {
     this.#classes.push({ connection, entered });
   }
 
-  /** Resolves with '' when the server has stored the change, or else with the cause in words. */
-  async request(classNumber: number, message: OwnerMessage): Promise<string> {
+  /** Resolves with the result when the server has stored the change. Rejects with RequestError. */
+  async request(classNumber: number, message: OwnerMessage): Promise<unknown> {
     const reply = await this.#classes[classNumber]?.connection.request(message, patienceMs);
-    return causes[reply?.outcome ?? 'lost'];
+    if (reply?.outcome !== 'stored') throw new RequestError(reply?.outcome ?? 'lost');
+    return reply.result;
   }
 
-  /** Moves a learner of the page's class to another one. Resolves like `request`. */
-  async move(learner: string, to: number): Promise<string> {
-    const { connection } = this.#classes[teaching.room ?? 0] ?? {};
-    const reply = await connection?.request({ type: 'move-out', learner }, patienceMs);
-    if (typeof reply?.result !== 'string') return causes[reply?.outcome ?? 'lost'];
-    return await this.request(to, { type: 'move-in', text: reply.result });
-  }
-
-  /** Adds a class, and sends it its first requests. Resolves like `request`. */
-  async add(...first: readonly OwnerMessage[]): Promise<string> {
-    const reply = await this.#classes[0]?.connection.request({ type: 'add-class' }, patienceMs);
-    if (reply === undefined) return texts.notConfirmed;
-    if (typeof reply.result !== 'number') return causes[reply.outcome];
-    this.follow(reply.result + 1);
-    await this.#classes[reply.result]?.entered;
-    for (const message of first) {
-      const cause = await this.request(reply.result, message);
-      if (cause !== '') return cause;
-    }
-    return '';
+  /** Adds a class and returns its number. Rejects with RequestError. */
+  async add(): Promise<number> {
+    const classNumber = Number(await this.request(0, { type: 'add-class' }));
+    this.follow(classNumber + 1);
+    await this.#classes[classNumber]?.entered;
+    return classNumber;
   }
 }
 

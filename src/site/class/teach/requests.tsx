@@ -6,13 +6,16 @@ import { type Fields, submitted } from '../shared-views.tsx';
 import { teaching } from './teaching.ts';
 import { texts } from './texts.ts';
 
-/** Requests to the open class, or a function that resolves with '' or with the cause of its failure. It may also reject with an Error that has the cause. */
-type Work = InstructorMessage | readonly InstructorMessage[] | (() => Promise<string>);
+/** Requests to the open class, or a function. It has failed if it rejects with an Error or resolves with a cause in words. */
+type Work = InstructorMessage | readonly InstructorMessage[] | (() => Promise<unknown>);
 
+/** Resolves with the cause of a failure, or ''. */
 function perform(work: Work): Promise<string> {
-  return typeof work === 'function'
-    ? work().catch((error: Error) => error.message)
-    : teaching.requestAll([work].flat());
+  if (typeof work !== 'function') return teaching.requestAll([work].flat());
+  return work().then(
+    (cause) => (typeof cause === 'string' ? cause : ''),
+    (error: Error) => error.message,
+  );
 }
 
 interface ActionProps {

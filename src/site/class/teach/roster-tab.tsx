@@ -1,9 +1,10 @@
 import type { VNode } from 'preact';
-import type { ClassOverview } from '../../../class/messages/server-messages.ts';
+import type { ClassOverview, LearnerView } from '../../../class/messages/server-messages.ts';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { siteAddress } from '../../site-url.ts';
-import { Button } from '../shared-views.tsx';
+import { Button, type Fields } from '../shared-views.tsx';
 import { downloadSheet } from './download-sheet.ts';
 import type { LearnerProps } from './learner-panel.tsx';
 import { MoveLearner } from './move-learner.tsx';
@@ -47,7 +48,7 @@ export function RosterTab({ view }: ViewProps): VNode {
         </section>
       </div>
       {learner ? (
-        <PersonPanel key={learner.id} view={view} learner={learner} />
+        <PersonPanel key={learner.id + learner.personalCode} view={view} learner={learner} />
       ) : (
         <aside class="teach-side teach-import" aria-label={texts.importRoster}>
           <RosterImport view={view} />
@@ -155,6 +156,7 @@ function PersonPanel({
   view,
   learner: { id: learner, name, number, personalCode },
 }: LearnerProps): VNode {
+  const others = view.learners.filter(({ id }) => id !== learner);
   return (
     <SidePanel title={name}>
       <p class="class-actions">
@@ -190,25 +192,47 @@ function PersonPanel({
             : ''
         }
       >
-        <label>
-          {texts.duplicateOf}
-          <select name="into" required>
-            <option value="">–</option>
-            {view.learners
-              .filter(({ id }) => id !== learner)
-              .map((each) => (
-                <option key={each.id} value={each.id}>
-                  {each.number} {each.name}
-                </option>
-              ))}
-          </select>
-        </label>
+        <OtherLearner label={texts.duplicateOf} name="into" others={others} />
       </RequestForm>
+      <SwapWork learner={learner} name={name} others={others} />
       {teaching.isOwner && <MoveLearner learner={learner} name={name} />}
       <p class="class-actions">
         <Action label={texts.remove} message={{ type: 'remove', learner }} />
         <small>{texts.removeUse}</small>
       </p>
     </SidePanel>
+  );
+}
+
+interface OthersProps {
+  readonly name: string;
+  readonly others: readonly LearnerView[];
+}
+
+function OtherLearner({ label, name, others }: OthersProps & { readonly label: string }): VNode {
+  const options = others.map((each) => [each.id, `${each.number} ${each.name}`] as const);
+  return (
+    <label>
+      {label}
+      <Select name={name} required options={[['', '–'], ...options]} />
+    </label>
+  );
+}
+
+function SwapWork({ learner, name, others }: OthersProps & { readonly learner: string }): VNode {
+  const read = async (field: Fields) => {
+    const other = others.find(({ id }) => id === field('other'));
+    if (!other || !(await ask(fill(texts.swapSure, { name, other: other.name }), texts.swapWork)))
+      return '';
+    return async () => {
+      await teaching.ask({ type: 'swap-work', learner, other: other.id });
+      // The name has moved to the other entry.
+      selection.value = { learner: other.id };
+    };
+  };
+  return (
+    <RequestForm label={texts.swapWork} read={read}>
+      <OtherLearner label={texts.swappedWith} name="other" others={others} />
+    </RequestForm>
   );
 }

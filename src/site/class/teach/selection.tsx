@@ -43,14 +43,34 @@ export function Search(): VNode {
   );
 }
 
+/** The header of the column of learners. A click changes their order in every list and export. */
+export function LearnerHeader(): VNode {
+  const isByName = teaching.order.value === 'name';
+  return (
+    <th
+      scope="col"
+      class="teach-sort"
+      aria-sort="ascending"
+      onClick={() => teaching.sortBy(isByName ? 'number' : 'name')}
+    >
+      <button type="button" title={isByName ? texts.sortByNumber : texts.sortByName}>
+        {texts.learner} <small>{isByName ? texts.byName : texts.byNumber} ⇅</small>
+      </button>
+    </th>
+  );
+}
+
 /** The column beside the list. On a phone, it covers the list. */
 export function SidePanel({
   title,
   children,
+  tools,
   onClose = () => (selection.value = {}),
 }: {
   readonly title: string;
   readonly children: ComponentChildren;
+  /** Further buttons beside the title. */
+  readonly tools?: ComponentChildren;
   readonly onClose?: () => unknown;
 }): VNode {
   const panel = useRef<HTMLElement>(null);
@@ -66,6 +86,7 @@ export function SidePanel({
     <aside ref={panel} class="teach-side" data-selected aria-label={title} tabIndex={-1}>
       <header>
         <h2>{title}</h2>
+        {tools}
         <Button kind="quiet" label={texts.close} onClick={onClose} />
       </header>
       {children}

@@ -8,20 +8,24 @@ import type {
   ServerMessage,
   SharedScreen,
 } from '../../../class/messages/server-messages.ts';
+import { type LearnerOrder, sortedLearners } from '../../../class/people/learner-order.ts';
 import { fill } from '../../../ui/translate.ts';
+import { lang } from '../../i18n/page-language.ts';
+import { storageName } from '../../site-url.ts';
+import { readItem, storeItem } from '../../work/stored-item.ts';
 import { ClassTimer } from '../board.tsx';
 import { ClassConnection, newMessageId } from '../class-connection.ts';
 import { lessons } from '../lesson-index.ts';
 import { takeLinkSecret } from '../link-secret.ts';
 import { tabNote } from '../tab-note.ts';
-import { causes } from './causes.ts';
+import { causes, RequestError } from './causes.ts';
 import { steady } from './steady.ts';
 import { texts } from './texts.ts';
 
 export interface ClassView {
   readonly room: ClassOverview;
   readonly board: BoardView;
-  /** By student number, then in the order of joining. A learner's row never moves because of a result. */
+  /** In the order that the instructor has chosen. A learner's row never moves because of a result. */
   readonly learners: readonly LearnerView[];
   readonly waiting: readonly LearnerView[];
   /** The server's time. */
@@ -34,7 +38,7 @@ export interface ViewProps {
 
 /** Starting three brokers can take this long on a busy laptop. */
 const clusterTimeoutMs = 120_000;
-const byNumber = new Intl.Collator('en', { numeric: true });
+const orderKey = storageName('teach-order');
 
 /** The instructor's connection, and the class as the page shows it. */
 class Teaching {
@@ -54,6 +58,7 @@ class Teaching {
   /** Why the page is not connected. Empty while it is. */
   readonly trouble = signal<string>(texts.connecting);
   readonly notice = signal('');
+  readonly order = signal<LearnerOrder>(readItem(orderKey) === 'name' ? 'name' : 'number');
   readonly timer = new ClassTimer();
   readonly connection: ClassConnection = new ClassConnection({
     entry: () => ({
@@ -87,6 +92,12 @@ class Teaching {
     return token === this.token ? Number(klass) : undefined;
   }
 
+  sortBy(order: LearnerOrder): void {
+    this.order.value = order;
+    storeItem(orderKey, order);
+    this.#publish();
+  }
+
   openClass(classNumber: number): void {
     this.#opened.value = `${classNumber} ${this.token}`;
     location.reload();
@@ -102,12 +113,12 @@ class Teaching {
     return causes[outcome];
   }
 
-  /** Resolves with the result of a request. Rejects with an Error whose message is the cause in words. */
+  /** Resolves with the result of a request. Rejects with RequestError. */
   async ask<Result>(message: InstructorMessage): Promise<Result> {
     // Keeps a loop below the server's limit of 20 messages a second.
     await new Promise((resolve) => setTimeout(resolve, 60));
     const { outcome, result } = await this.connection.request(message, clusterTimeoutMs);
-    if (outcome !== 'stored') throw new Error(causes[outcome]);
+    if (outcome !== 'stored') throw new RequestError(outcome);
     // The next click must build on this change. With a stale assignment, it would undo it.
     this.#publish();
     return result as Result;
@@ -187,10 +198,7 @@ class Teaching {
 
   #publish(): void {
     if (this.#class === undefined || this.#board === undefined) return;
-    const all = [...this.#current.values()].sort(
-      (a, b) =>
-        Number(a.number === '') - Number(b.number === '') || byNumber.compare(a.number, b.number),
-    );
+    const all = sortedLearners(this.#current.values(), this.order.value, lang);
     this.view.value = {
       room: this.#class,
       board: this.#board,

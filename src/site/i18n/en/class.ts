@@ -181,8 +181,9 @@ export const classEn = {
     'Some steps pass only when you press Check. Steps that you have not passed earn no points ({count} of {all}):',
   handInIsLate: 'The due date has passed, so this submission counts as late.',
   handInPenalty:
-    'The due date has passed. Every step that you passed after it loses {percent} % of its points for each day late. If your instructor tests the program of a step, that step counts as passed today, even if you passed it in time.',
-  handInReplaces: 'The files in this browser will replace your earlier submission.',
+    'The due date has passed. Every step that you passed after it loses {percent} % of its points for each day late. So does a step whose failed Re-check this submission repairs.',
+  handInReplaces:
+    'The files in this browser will be your newest submission. Your instructor can still see the earlier one.',
   handedInNoFiles:
     'Submission received. You have not edited any files, so it contains only your passed steps.',
   tabIsSilent: 'Another tab with your lab is not responding, so its latest changes may be missing.',
@@ -199,6 +200,42 @@ export const classEn = {
     'Your work and grades moved with you. Sign out and keep your work, then join with your personal code. Your new instructor can give you the code.',
   markIsOld: 'Your instructor set this grade before your latest submission.',
   syntaxErrors: 'These programs have syntax errors and will not run:',
+  handInUnchanged:
+    'Submission received. The files are the same as before, so it keeps its time and its results.',
+  handInConflict:
+    'Not submitted: a submission from another computer arrived in the meantime. Submit again if these files should be the newest.',
+  handInOffline:
+    'Not submitted: there is no connection to the class. Try again when it is back, or save a submission file.',
+  storageBlocked:
+    'This browser cannot keep you signed in, because it blocks site data or its storage is full. Allow cookies and site data for this address, then join again.',
+  filesNotSent:
+    'Your files could not be exchanged with the class ({cause}). This page keeps trying.',
+  unsentTitle: 'This work has not reached the class',
+  unsentFiles: 'Edited files: {names}',
+  unsentUse:
+    'You can keep working. This browser saves each result with its time, and sends it when you have the course open and the server is back. Do not clear its site data.',
+  unsentAdvice:
+    'If the server stays away past a due date, save a submission file and send it to your instructor.',
+  notSentYet: 'passed, not sent yet',
+  arrivedLate:
+    'Some steps reached the class later than you passed them. Your instructor sees both times and can accept the earlier one.',
+  mayRedo:
+    'That was before this assignment opened. Choose Retry this step and pass it yourself for full points.',
+  earlierVersions: 'Earlier versions of my files',
+  lesson: 'Lesson',
+  version: 'Version',
+  loading: 'Loading',
+  versionUntil: 'Until {time}',
+  noVersions:
+    'No earlier versions yet. When you change a saved file, the class stores the previous one here.',
+  versionsUnreachable:
+    'The class has not sent the versions. Try again in a moment, when you are connected.',
+  sameFiles: 'This version has no file that differs from yours.',
+  restoreFile: 'Restore this file',
+  fileRestored: '{name} is restored. The text that it replaced is now an earlier version.',
+  fileNotRestored:
+    'Not restored: the class does not have your current {name} yet, so it would be lost.',
+  saveBeforeRestoring: 'Not restored: {name} has unsaved changes. Save it first.',
 } as const;
 
 export type ClassTexts = Readonly<Record<keyof typeof classEn, string>>;

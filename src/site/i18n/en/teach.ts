@@ -1,3 +1,4 @@
+import { markingEn } from './marking.ts';
 import { rosterEn } from './roster.ts';
 
 /** Texts of the instructor's page and of the projector. */
@@ -235,10 +236,6 @@ export const teachEn = {
   file: 'File',
   startVersion: 'Starter file',
   daysLate: 'Days late',
-  ownPoints: 'Manual grade',
-  overridden: 'set by instructor',
-  comment: 'Comment',
-  commentUse: 'The learner sees it with the grade',
   downloadHandIns: 'Submissions as zip',
   recheck: 'Re-check',
   recheckAll: 'Re-check all',
@@ -271,8 +268,6 @@ export const teachEn = {
     'Click a grade to see its breakdown. Reported steps and the use of Show me come from the learner’s browser and can be forged.',
   handInIsOld:
     'The learner has passed steps since this submission, so its files may be out of date.',
-  gradeNotSaved: 'This grade and comment are not saved yet.',
-  morePointsSure: '{points} is more than the assignment’s {max} points. Save it anyway?',
   pastDueSure: 'The due date {time} has passed, so all work counts as late. Save it anyway?',
   restoreAgainSure:
     'A class with this name already exists. Personal codes sign in to that class until you archive it. Restore a copy anyway?',
@@ -367,7 +362,6 @@ export const teachEn = {
     'Show learners their points and comments, and send them to the learning platform if one is connected?',
   stepsEarn: 'the steps earn {points}',
   marksAreHidden: 'grades hidden',
-  chooseToMark: 'Select a learner to review and grade their work.',
   deliveryNotLaunched: 'not sent: never launched from the platform',
   deliveryHeld: 'sent on release',
   notDelivered: 'not sent',
@@ -385,9 +379,6 @@ export const teachEn = {
   forMoodle: 'CSV for Moodle',
   moodleLeftOut: 'Moodle needs student numbers. Learners left out: {count} ({names}).',
   recheckFailed: '“{step}” failed Re-check: {found}',
-  markIsOld:
-    'This submission arrived after you set the grade. Review it, then save the grade again.',
-  needsRegrade: 'submitted after grading',
   transferredGrades: 'Grades from other classes',
   transferredGradesUse:
     'Each counts once this class has a copy of the assignment, or one with the same title.',
@@ -395,6 +386,7 @@ export const teachEn = {
   adoptAssignmentSure:
     'Assign {title} to everyone in this class, with its original due date? You can edit it afterwards.',
   submitted: 'Submitted',
+  ...markingEn,
 } as const;
 
 export type TeachTexts = Readonly<Record<keyof typeof teachEn, string>>;

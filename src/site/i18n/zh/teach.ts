@@ -1,4 +1,5 @@
 import type { TeachTexts } from '../en/teach.ts';
+import { markingZh } from './marking.ts';
 import { rosterZh } from './roster.ts';
 
 export const teachZh: TeachTexts = {
@@ -224,10 +225,6 @@ export const teachZh: TeachTexts = {
   file: '文件',
   startVersion: '初始版本',
   daysLate: '迟交天数',
-  ownPoints: '改分',
-  overridden: '老师改分',
-  comment: '评语',
-  commentUse: '学员会和分数一起看到',
   downloadHandIns: '打包下载',
   recheck: '复核',
   recheckAll: '全部复核',
@@ -257,8 +254,6 @@ export const teachZh: TeachTexts = {
   byLesson: '按课计分',
   assignmentGradesUse: '点击分数可以查看它的来历。学员的浏览器可能谎报步骤结果和是否用过演示。',
   handInIsOld: '这位学员交作业之后又完成了新的步骤，这里的文件可能不是最新的。',
-  gradeNotSaved: '这里的分数和评语还没有保存。',
-  morePointsSure: '{points} 分超过了这份作业的满分 {max} 分。仍然保存吗？',
   pastDueSure: '截止时间 {time} 已经过了，之后的作业都算迟交。仍然保存吗？',
   restoreAgainSure:
     '这里已有一个同名班级。在你把它归档之前，个人码仍会进入那个班级。仍要恢复一份副本吗？',
@@ -347,7 +342,6 @@ export const teachZh: TeachTexts = {
   releaseSure: '要向学员公布分数和评语，并发送给已连接的教学平台吗？',
   stepsEarn: '按步骤应得 {points}',
   marksAreHidden: '成绩未公布',
-  chooseToMark: '选择一位学员，查看作业并评分。',
   deliveryNotLaunched: '未发送：学员没有从平台打开过这份作业',
   deliveryHeld: '公布后发送',
   notDelivered: '未发送',
@@ -364,11 +358,10 @@ export const teachZh: TeachTexts = {
   forMoodle: 'Moodle 用的 CSV',
   moodleLeftOut: 'Moodle 需要学号，有 {count} 位学员因此没有导出（{names}）。',
   recheckFailed: '“{step}”未通过复核：{found}',
-  markIsOld: '这份作业是在你改分之后提交的。请查看后重新保存分数。',
-  needsRegrade: '改分后有新提交',
   transferredGrades: '转班带来的成绩',
   transferredGradesUse: '本班有这份作业的副本或同名作业后，成绩才会计入。',
   adoptAssignment: '布置到本班',
   adoptAssignmentSure: '要按原来的截止时间把“{title}”布置给全班吗？之后可以再编辑。',
   submitted: '已提交',
+  ...markingZh,
 };

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Assignment } from '../../../../class/work/work-schemas.ts';
 import type { Fields } from '../../shared-views.tsx';
+import { explain } from '../causes.ts';
 import { owning, titleOf } from '../owning.ts';
 import { RequestForm } from '../requests.tsx';
 import { texts } from '../texts.ts';
@@ -13,13 +14,10 @@ export function AssignmentCopy({ assignment }: { readonly assignment: Assignment
   const { others } = owning;
   if (others.length === 0)
     return <p>{classes.length === classes[0]?.classCount ? texts.noOtherClass : texts.wait}</p>;
-  const read = (field: Fields) => async () => {
-    const cause = await owning.request(Number(field('room')), {
-      type: 'copy-assignment',
-      assignment,
-    });
-    return cause === texts.conflict ? texts.copiedBefore : cause;
-  };
+  const read = (field: Fields) => () =>
+    owning
+      .request(Number(field('room')), { type: 'copy-assignment', assignment })
+      .catch(explain('conflict', texts.copiedBefore));
   return (
     <RequestForm label={texts.copy} done={texts.copied} read={read}>
       <label>

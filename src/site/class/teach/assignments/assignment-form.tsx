@@ -13,7 +13,7 @@ import { type Fields, timeText } from '../../shared-views.tsx';
 import { Action, RequestForm } from '../requests.tsx';
 import { teaching } from '../teaching.ts';
 import { texts } from '../texts.ts';
-import { TimeField, timeIn } from './time-field.tsx';
+import { startIn, TimeField, timeIn } from './time-field.tsx';
 
 interface FormProps {
   /** Undefined for a new one. */
@@ -24,6 +24,7 @@ interface FormProps {
 const allSteps = assignable.flatMap(({ id, steps }) => steps.map((step) => `${id}#${step.id}`));
 
 function readFields(field: Fields): Omit<Assignment, 'id' | 'steps'> {
+  const opensAtMs = startIn(field, 'opens');
   const closesAtMs = timeIn(field, 'closes');
   const latePercent = Number(field('penalty'));
   return {
@@ -31,10 +32,23 @@ function readFields(field: Fields): Omit<Assignment, 'id' | 'steps'> {
     points: Number(field('points')),
     dueAtMs: timeIn(field, 'due'),
     countsHelped: field('helped') === 'on',
+    ...(field('draft') === 'on' && { isDraft: true }),
+    ...(opensAtMs !== null && { opensAtMs }),
     ...(closesAtMs !== null && { closesAtMs }),
     ...(0 < latePercent && { latePercent }),
     ...(field('hidden') === 'on' && { isHidden: true }),
   };
+}
+
+function problemOf({
+  opensAtMs = 0,
+  dueAtMs,
+  closesAtMs,
+  latePercent,
+}: ReturnType<typeof readFields>): string | undefined {
+  if ((dueAtMs ?? closesAtMs ?? opensAtMs) < opensAtMs) return texts.opensTooLate;
+  if (closesAtMs && dueAtMs && closesAtMs < dueAtMs) return texts.closesTooEarly;
+  return latePercent && dueAtMs === null ? texts.penaltyNeedsDue : undefined;
 }
 
 export function AssignmentForm({ assignment, onSaved }: FormProps): VNode {
@@ -55,15 +69,15 @@ export function AssignmentForm({ assignment, onSaved }: FormProps): VNode {
     const steps = [...chosen].sort((a, b) => allSteps.indexOf(a) - allSteps.indexOf(b));
     if (steps.length === 0 || assignmentStepsMax < steps.length)
       return fill(texts.stepCount, { max: assignmentStepsMax });
-    const { dueAtMs, closesAtMs, latePercent } = readFields(field);
-    if (closesAtMs && dueAtMs && closesAtMs < dueAtMs) return texts.closesTooEarly;
-    if (latePercent && dueAtMs === null) return texts.penaltyNeedsDue;
-    if (!(await isSure(dueAtMs))) return '';
+    const fields = readFields(field);
+    const problem = problemOf(fields);
+    if (problem !== undefined) return problem;
+    if (!(await isSure(fields.dueAtMs))) return '';
     return async () => {
       const marks = (field('marks') || 'keep') as MarksChoice;
       await teaching.ask({
         type: 'assign',
-        assignment: { id, steps, ...readFields(field) },
+        assignment: { id, steps, ...fields },
         marks,
         base,
       });
@@ -89,8 +103,7 @@ export function AssignmentForm({ assignment, onSaved }: FormProps): VNode {
 }
 
 function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
-  const { title = '', points = 10, dueAtMs = null, countsHelped = false } = assignment ?? {};
-  const { closesAtMs, latePercent, isHidden = false } = assignment ?? {};
+  const { title = '', points = 10, opensAtMs, dueAtMs, closesAtMs, latePercent } = assignment ?? {};
   const [typed, setTyped] = useState(points);
   return (
     <div class="class-stack">
@@ -114,6 +127,7 @@ function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
         </label>
       </div>
       {assignment && typed !== points && <MarksQuestion assignment={assignment} points={typed} />}
+      <TimeField label={texts.opensAt} name="opens" atMs={opensAtMs} usualTime="00:00" />
       <TimeField label={texts.dueDate} name="due" atMs={dueAtMs} />
       <TimeField label={texts.closingTime} name="closes" atMs={closesAtMs} />
       <label>
@@ -127,17 +141,24 @@ function Settings({ assignment }: Pick<FormProps, 'assignment'>): VNode {
           defaultValue={`${latePercent ?? ''}`}
         />
       </label>
-      <fieldset class="class-stack teach-options" aria-label={texts.moreRules}>
-        <label class="class-check">
-          <input type="checkbox" name="helped" defaultChecked={countsHelped} />
-          {texts.countsHelped}
-        </label>
-        <label class="class-check">
-          <input type="checkbox" name="hidden" defaultChecked={isHidden} />
-          {texts.hideMarks}
-        </label>
-      </fieldset>
+      <Options assignment={assignment} />
     </div>
+  );
+}
+
+function Options({ assignment }: Pick<FormProps, 'assignment'>): VNode {
+  const option = (name: string, label: string, isOn = false) => (
+    <label class="class-check">
+      <input type="checkbox" name={name} defaultChecked={isOn} />
+      {label}
+    </label>
+  );
+  return (
+    <fieldset class="class-stack teach-options" aria-label={texts.moreRules}>
+      {option('helped', texts.countsHelped, assignment?.countsHelped)}
+      {option('hidden', texts.hideMarks, assignment?.isHidden)}
+      {option('draft', texts.isDraft, assignment?.isDraft)}
+    </fieldset>
   );
 }
 

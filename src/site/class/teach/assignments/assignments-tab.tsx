@@ -1,8 +1,13 @@
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
+import { gradeIn, pointsOf } from '../../../../class/grades/assignment-rows.ts';
 import type { Grade } from '../../../../class/grades/grade.ts';
-import { isOverdue, sourcesText, submissionText } from '../../../../class/grades/grade-words.ts';
+import {
+  isOpen,
+  isOverdue,
+  sourcesText,
+  submissionText,
+} from '../../../../class/grades/grade-words.ts';
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
 import type { Assignment } from '../../../../class/work/work-schemas.ts';
 import { checksumOf } from '../../../../course/model/checksum.ts';
@@ -10,7 +15,7 @@ import { fill } from '../../../../ui/translate.ts';
 import { siteAddress } from '../../../site-url.ts';
 import { Button, shortTimeText, TextToCopy, timeText } from '../../shared-views.tsx';
 import { Action } from '../requests.tsx';
-import { Search, SidePanel, searched, selection } from '../selection.tsx';
+import { LearnerHeader, Search, SidePanel, searched, selection } from '../selection.tsx';
 import { teaching, type ViewProps } from '../teaching.ts';
 import { texts } from '../texts.ts';
 import { AssignmentCopy } from './assignment-copy.tsx';
@@ -25,17 +30,39 @@ import {
 } from './submissions.ts';
 
 const chosen = signal('');
+const showsOnlyUngraded = signal(false);
+
+/** Whether there is work that no marker has looked at since it was submitted. */
+function needsGrade(grade: Grade | undefined): boolean {
+  if (!grade?.handIn && !grade?.sources.some(Boolean)) return false;
+  const { handIn, marker, chosenHandIn, isOverridden, comment } = grade;
+  if (marker === undefined) return handIn?.isAfterMark === true || !(isOverridden || comment);
+  return chosenHandIn === undefined && marker.handIn !== handIn?.id;
+}
+
+/** The selected learner stays in the list after being graded, so that the next one is still the next. */
+function listedIn({ view, assignment }: AssignmentProps): readonly LearnerView[] {
+  return searched(view.learners).filter(
+    (each) =>
+      !showsOnlyUngraded.value ||
+      each.id === selection.value.learner ||
+      needsGrade(gradeIn(each, assignment)),
+  );
+}
 
 /** One assignment at a time: a row for each learner, and the work of the selected one. */
 export function AssignmentsTab({ view }: ViewProps): VNode {
   const { assignments } = view.room;
-  const assignment = assignments.find(({ id }) => id === chosen.value) ?? assignments.at(-1);
+  const assignment =
+    assignments.find(({ id }) => id === chosen.value) ??
+    assignments.findLast((each) => isOpen(each, view.nowMs)) ??
+    assignments[0];
   const mayEdit = !teaching.isAssistant;
   return (
     <>
       <div class="teach-main">
         <div class="class-actions">
-          {assignment && <Choice assignments={assignments} assignment={assignment} />}
+          {assignment && <Choice view={view} assignment={assignment} />}
           {assignment?.isHidden &&
             (mayEdit ? (
               <Action
@@ -76,13 +103,9 @@ export function AssignmentsTab({ view }: ViewProps): VNode {
   );
 }
 
-function Choice({
-  assignments,
-  assignment,
-}: {
-  readonly assignments: readonly Assignment[];
-  readonly assignment: Assignment;
-}): VNode {
+function Choice({ view: { room, nowMs }, assignment }: AssignmentProps): VNode {
+  const stateOf = ({ isDraft, opensAtMs = 0 }: Assignment) =>
+    isDraft ? texts.draft : fill(texts.opens, { time: shortTimeText(opensAtMs) });
   return (
     <select
       class="teach-lesson"
@@ -90,9 +113,9 @@ function Choice({
       value={assignment.id}
       onChange={(event) => (chosen.value = event.currentTarget.value)}
     >
-      {assignments.map(({ id, title }) => (
-        <option key={id} value={id}>
-          {title}
+      {room.assignments.map((each) => (
+        <option key={each.id} value={each.id}>
+          {isOpen(each, nowMs) ? each.title : `${each.title} (${stateOf(each)})`}
         </option>
       ))}
     </select>
@@ -100,8 +123,9 @@ function Choice({
 }
 
 function Terms({ assignment }: { readonly assignment: Assignment }): VNode | null {
-  const { dueAtMs, closesAtMs, latePercent: percent } = assignment;
+  const { opensAtMs, dueAtMs, closesAtMs, latePercent: percent } = assignment;
   const terms = [
+    opensAtMs && fill(texts.opens, { time: timeText(opensAtMs) }),
     dueAtMs !== null && fill(texts.due, { time: timeText(dueAtMs) }),
     percent && fill(texts.penaltyTerm, { percent }),
     closesAtMs && fill(texts.closes, { time: timeText(closesAtMs) }),
@@ -151,17 +175,18 @@ function Side({
         view={view}
         assignment={assignment}
         learner={learner}
+        listed={listedIn({ view, assignment })}
       />
     );
-  if (teaching.isAssistant)
-    return (
-      <aside class="teach-side">
-        <small>{texts.chooseToMark}</small>
-      </aside>
-    );
   return (
-    <aside class="teach-side" aria-label={texts.importHandIns}>
-      <HomeworkImport key={assignment.id} view={view} assignment={assignment} />
+    <aside class="teach-side" aria-label={teaching.isAssistant ? undefined : texts.importHandIns}>
+      <small>
+        {texts.chooseToMark} {texts.markingKeys}
+      </small>
+      <small>{texts.recheckUse}</small>
+      {!teaching.isAssistant && (
+        <HomeworkImport key={assignment.id} view={view} assignment={assignment} />
+      )}
     </aside>
   );
 }
@@ -169,9 +194,16 @@ function Side({
 function Tools({ view, assignment }: AssignmentProps): VNode {
   const handedIn = view.learners.filter((each) => gradeIn(each, assignment)?.handIn);
   const isNone = handedIn.length === 0;
+  const grades = view.learners.map((each) => gradeIn(each, assignment));
+  const delayed = grades.filter((grade) => grade?.earnedIfAccepted !== undefined).length;
   return (
-    <div class="class-actions">
+    <div class="class-actions teach-tools">
       <Search />
+      <Button
+        label={fill(texts.toGrade, { count: grades.filter(needsGrade).length })}
+        isPressed={showsOnlyUngraded.value}
+        onClick={() => (showsOnlyUngraded.value = !showsOnlyUngraded.value)}
+      />
       <Action
         label={texts.downloadHandIns}
         disabled={isNone}
@@ -182,6 +214,18 @@ function Tools({ view, assignment }: AssignmentProps): VNode {
         disabled={isNone}
         message={() => recheckAll(assignment, handedIn)}
       />
+      {0 < delayed && !teaching.isAssistant && (
+        <Action
+          label={fill(texts.acceptAllTimes, { count: delayed })}
+          sure={fill(texts.acceptAllSure, { count: delayed })}
+          message={{
+            type: 'accept-times',
+            learner: null,
+            assignment: assignment.id,
+            isAccepted: true,
+          }}
+        />
+      )}
       <small role="status">
         {recheckNews.value ||
           fill(texts.handedInCount, { count: handedIn.length, all: view.learners.length })}
@@ -191,7 +235,7 @@ function Tools({ view, assignment }: AssignmentProps): VNode {
 }
 
 function Results({ view, assignment }: AssignmentProps): VNode {
-  const titles = [texts.learner, texts.points, texts.steps, texts.submitted];
+  const titles = [texts.points, texts.steps, texts.submitted];
   const digestOf = (learner: LearnerView) => gradeIn(learner, assignment)?.handIn?.digest;
   const alike = Map.groupBy(view.learners.filter(digestOf), digestOf);
   return (
@@ -201,6 +245,7 @@ function Results({ view, assignment }: AssignmentProps): VNode {
         <table class="teach-results">
           <thead>
             <tr>
+              <LearnerHeader />
               {titles.map((title) => (
                 <th key={title} scope="col">
                   {title}
@@ -209,7 +254,7 @@ function Results({ view, assignment }: AssignmentProps): VNode {
             </tr>
           </thead>
           <tbody>
-            {searched(view.learners).map((each) => (
+            {listedIn({ view, assignment }).map((each) => (
               <tr
                 key={each.id}
                 aria-current={selection.value.learner === each.id}
@@ -231,7 +276,6 @@ function Results({ view, assignment }: AssignmentProps): VNode {
           </tbody>
         </table>
       </div>
-      <small>{texts.recheckUse}</small>
     </section>
   );
 }
@@ -248,26 +292,24 @@ function GradeCells({
   readonly grade: Grade | undefined;
   readonly assignment: Assignment;
 }): VNode {
-  const {
-    points = 0,
-    earned = 0,
-    sources = [],
-    daysLate = 0,
-    isOverridden,
-    recheck,
-    extendedToMs,
-  } = grade ?? {};
+  const { points = 0, earned = 0, sources = [], isOverridden, recheck, marker } = grade ?? {};
   return (
     <>
       <td>
-        <strong>{points}</strong> / {assignment.points}{' '}
-        {isOverridden && <small>{texts.overridden}</small>}{' '}
+        <span class="teach-score">
+          <strong>{pointsOf(grade) ?? '–'}</strong> / {assignment.points}
+        </span>{' '}
+        {isOverridden && (
+          <small>{marker?.isAssistant ? texts.overriddenByAssistant : texts.overridden}</small>
+        )}{' '}
         {points !== earned && <small>{fill(texts.stepsEarn, { points: earned })}</small>}{' '}
         {grade?.handIn?.isAfterMark && <mark>{texts.needsRegrade}</mark>}
         <Delivery grade={grade} />
       </td>
       <td>
-        {sources.filter(Boolean).length} / {assignment.steps.length}{' '}
+        <span class="teach-score">
+          {sources.filter(Boolean).length} / {assignment.steps.length}
+        </span>{' '}
         <small data-trouble={sources.includes('refuted')}>{sourcesText(grade, texts)}</small>{' '}
         {recheck && <mark>{recheck === 'waiting' ? texts.waitingMark : texts.uncheckedMark}</mark>}
       </td>
@@ -275,14 +317,28 @@ function GradeCells({
         <span data-trouble={isOverdue(assignment, grade, nowMs)}>
           {submissionText(assignment, grade, { labels: texts, nowMs, timeOf: shortTimeText })}
         </span>
-        {0 < daysLate && (
-          <small data-trouble="true">{fill(texts.lateMark, { days: daysLate })}</small>
-        )}
-        {extendedToMs && (
-          <small>{fill(texts.extendedTo, { time: shortTimeText(extendedToMs) })}</small>
-        )}
+        {grade && <TimeNotes grade={grade} />}
         {1 < alike && <small>{fill(texts.identical, { count: alike - 1 })}</small>}
       </td>
+    </>
+  );
+}
+
+function TimeNotes({ grade }: { readonly grade: Grade }): VNode {
+  const { daysLate, extendedToMs, earnedIfAccepted, earlierHandIns, chosenHandIn, handIn } = grade;
+  const count = (earlierHandIns?.length ?? 0) + Number(handIn !== null);
+  return (
+    <>
+      {0 < daysLate && (
+        <small data-trouble="true">{fill(texts.lateMark, { days: daysLate })}</small>
+      )}
+      {earnedIfAccepted !== undefined && <mark>{texts.doneEarlier}</mark>}
+      {extendedToMs && (
+        <small>{fill(texts.extendedTo, { time: shortTimeText(extendedToMs) })}</small>
+      )}
+      {earlierHandIns && (
+        <small>{chosenHandIn ? texts.earlierIsGraded : fill(texts.versionCount, { count })}</small>
+      )}
     </>
   );
 }

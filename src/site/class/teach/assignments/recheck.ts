@@ -1,15 +1,19 @@
 import type { SubmittedFiles } from '../../../../class/work/work-schemas.ts';
 import { type LabReader, runChecks } from '../../../../course/model/check.ts';
+import { withValues } from '../../../../course/model/check-texts.ts';
 import { currentStepId } from '../../../../course/model/former-steps.ts';
+import type { Finding } from '../../../../course/model/lab-reader.ts';
 import type { Check } from '../../../../course/model/lesson.ts';
 import { textsIn } from '../../../i18n/course-texts.ts';
 import { lessonTexts } from '../../../i18n/lesson-texts.ts';
 import { stepTexts } from '../../../i18n/step-texts.ts';
+import { teachTexts } from '../../../i18n/teach-texts.ts';
 import { inTabProvider } from '../../../lab/in-tab-provider.ts';
 import { filesOfLesson } from '../../../lab/new-machines.ts';
 import { readerOf } from '../../../lab/steps/lab-reader.ts';
 import type { LessonData } from '../../../lessons/lesson-page.ts';
 import { listOf, placeOf } from '../../../work/file-list.ts';
+import { codedWords, decoded } from '../../work/coded-words.ts';
 import { lessonsOf } from '../../work/collect-work.ts';
 import { isDrill } from '../../work/drill-work.ts';
 import {
@@ -20,7 +24,6 @@ import {
   type Trial,
   type Verdict,
 } from '../../work/judge-steps.ts';
-import { texts } from '../texts.ts';
 
 interface Work {
   readonly files: SubmittedFiles;
@@ -31,7 +34,10 @@ interface Work {
 }
 
 interface Recheck {
-  readonly results: (Verdict & { readonly place: string })[];
+  readonly results: (Verdict & {
+    readonly place: string;
+    readonly foundIn?: Record<string, string>;
+  })[];
   /** The steps without a verdict, such as those whose program a later step has changed. */
   readonly superseded: string[];
 }
@@ -63,12 +69,35 @@ export async function recheck(
     for (const place of assigned) {
       const step = steps.find((each) => each.id === stepOf(place));
       const verdict = verdicts.get(step?.id ?? '');
-      const found = verdict?.passed ? '' : (verdict?.found.slice(0, 250) ?? '');
-      if (verdict) outcome.results.push({ place, passed: verdict.passed, found });
+      if (verdict)
+        outcome.results.push({ place, passed: verdict.passed, ...findingOf(verdict, lesson.lang) });
       else if (step?.checks.some((check) => 'program' in check)) outcome.superseded.push(place);
     }
   }
   return outcome;
+}
+
+function wordsIn(lang: string) {
+  const { ranOutOfTime } = textsIn(teachTexts, lang);
+  return { ...textsIn(lessonTexts, lang), ...textsIn(stepTexts, lang), ranOutOfTime };
+}
+
+/** Puts a verdict into the marker's language, and into those of the interface. */
+function findingOf(
+  { passed, found }: Verdict,
+  own: string,
+): Pick<Recheck['results'][number], 'found' | 'foundIn'> {
+  if (passed) return { found: '' };
+  const textIn = (lang: string) => decoded(found, wordsIn(lang)).slice(0, 250);
+  const foundIn = Object.fromEntries([own, 'en', 'zh'].map((lang) => [lang, textIn(lang)]));
+  return { found: textIn(own), foundIn };
+}
+
+/** Replaces the text of `runChecks`, which is too short for coded words. */
+function withTrial({ found, trial }: Finding, foundTrial: string): string {
+  return trial
+    ? withValues(foundTrial, [found, trial.expected, trial.sent.replaceAll('\n', '; ')])
+    : found;
 }
 
 /**
@@ -94,7 +123,7 @@ async function runInFreshLab(
     onFailure: (reason) => lost.reject(new Error(reason)),
   });
   const reader = readerOf({ sandbox, machinesStop: new AbortController().signal }, lesson);
-  const words = { ...textsIn(lessonTexts, lesson.lang), ...textsIn(stepTexts, lesson.lang) };
+  const words = codedWords(wordsIn(lesson.lang));
   let hasTimedOut = false;
   const exec: LabReader['exec'] = async (command, options) => {
     const result = await reader.exec(command, options);
@@ -109,12 +138,17 @@ async function runInFreshLab(
       await sandbox.files.write(machine, path, text);
     }
     for (const edit of edits) await exec(edit.run, { machine: edit.machine, timeoutMs: 10_000 });
-    return await runChecks(checks, { ...reader, words, exec });
+    let found = '';
+    const onFinding = (_: number, finding: Finding) => {
+      found = withTrial(finding, words.foundTrial);
+    };
+    const { passed } = await runChecks(checks, { ...reader, words, exec }, { onFinding });
+    return { passed, found };
   };
   try {
     const { passed, found } = await Promise.race([run(), lost.promise]);
     if (passed || !hasTimedOut) return { passed, found, hasTimedOut: false };
-    return { passed, found: texts.ranOutOfTime, hasTimedOut };
+    return { passed, found: words.ranOutOfTime, hasTimedOut };
   } catch (error) {
     // Only a forged report is not JSON.
     const passed = error instanceof SyntaxError ? false : null;

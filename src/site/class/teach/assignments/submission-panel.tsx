@@ -1,80 +1,189 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
+import type { Grade } from '../../../../class/grades/grade.ts';
 import { failuresOf } from '../../../../class/grades/grade-words.ts';
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
-import { commentLengthMax } from '../../../../class/work/work-limits.ts';
+import type { Mark } from '../../../../class/work/work-schemas.ts';
+import { Select } from '../../../../ui/controls/select.tsx';
 import { fill } from '../../../../ui/translate.ts';
-import { ask } from '../../../frame/ask.ts';
+import { lang } from '../../../i18n/page-language.ts';
 import { GradeAccount } from '../../grade-account.tsx';
 import { titleOfStep } from '../../lesson-index.ts';
-import { type Fields, timeText } from '../../shared-views.tsx';
+import { Button, type Fields, shortTimeText, timeText } from '../../shared-views.tsx';
 import { Action, RequestForm } from '../requests.tsx';
 import { SidePanel } from '../selection.tsx';
 import { teaching } from '../teaching.ts';
 import { texts } from '../texts.ts';
+import { GradeForm, MarkView } from './grade-form.tsx';
+import { useMarking } from './marking-keys.ts';
 import { SubmissionView } from './submission-view.tsx';
-import { type AssignmentProps, recheckAll } from './submissions.ts';
+import type { WorkProps } from './submissions.ts';
 import { TimeField, timeIn } from './time-field.tsx';
 
-type WorkProps = AssignmentProps & { readonly learner: LearnerView };
-
-/** What was typed and not saved, by assignment and learner. It is still there after a look at another learner. */
-const drafts = new Map<string, { readonly points?: string; readonly comment?: string }>();
-
-/** One learner's work on an assignment. */
-export function SubmissionPanel(props: WorkProps): VNode {
-  const { view, assignment, learner } = props;
+/** One learner's work on an assignment. `listed` are the learners through whom the marker moves. */
+export function SubmissionPanel({
+  listed,
+  ...props
+}: WorkProps & { readonly listed: readonly LearnerView[] }): VNode {
+  const { assignment, learner } = props;
   const grade = gradeIn(learner, assignment);
-  const { handIn, recheck } = grade ?? {};
-  const twins = view.learners.filter(
-    (each) =>
-      each !== learner &&
-      handIn?.digest &&
-      gradeIn(each, assignment)?.handIn?.digest === handIn.digest,
+  const { handIn, recheck, chosenHandIn, earlierHandIns = [] } = grade ?? {};
+  const { previous, next, onSaved } = useMarking(listed, learner);
+  const [picked, pick] = useState<string | undefined>(undefined);
+  const versions = handIn ? [...earlierHandIns, handIn] : earlierHandIns;
+  const shown = versions.find(({ id }) => id === (picked ?? chosenHandIn ?? handIn?.id));
+  const tools = (
+    <span class="teach-turn" title={texts.markingKeys}>
+      <Button label={texts.previousLearner} disabled={!previous} onClick={() => previous?.()} />
+      <Button label={texts.nextToMark} disabled={!next} onClick={() => next?.()} />
+    </span>
   );
   return (
-    <SidePanel title={`${learner.name} ${learner.number}`.trim()}>
-      <strong>{assignment.title}</strong>
-      <GradeForm {...props} />
+    <SidePanel title={`${learner.name} ${learner.number}`.trim()} tools={tools}>
+      <p>
+        <strong>{assignment.title}</strong>{' '}
+        <small>
+          {shown
+            ? fill(shown.isImported ? texts.savedAt : texts.handedInAt, {
+                time: timeText(shown.atMs),
+              })
+            : texts.notHandedIn}
+        </small>
+      </p>
+      <GradeForm {...props} handIn={shown?.id} onSaved={onSaved} />
       {recheck && <p>{texts[recheck]}</p>}
-      {failuresOf(assignment, grade).map(({ place, found }) => (
+      {failuresOf(assignment, grade, lang).map(({ place, found }) => (
         <p key={place} data-trouble="true">
           {fill(texts.recheckFailed, { step: titleOfStep(place), found })}
         </p>
       ))}
+      <Delays {...props} />
+      <More {...props} />
+      <Twins {...props} />
+      {grade && 0 < earlierHandIns.length && (
+        <VersionChoice grade={grade} shown={shown?.id} onPick={pick} />
+      )}
+      {shown === handIn && handIn?.isOld && <p data-trouble="true">{texts.handInIsOld}</p>}
+      {shown && (
+        <SubmissionView
+          key={shown.id}
+          assignment={assignment}
+          learner={learner}
+          handIn={shown.id}
+        />
+      )}
+    </SidePanel>
+  );
+}
+
+function More(props: WorkProps): VNode {
+  const { assignment, learner } = props;
+  const grade = gradeIn(learner, assignment);
+  const { handIn, earlierMarks = [] } = grade ?? {};
+  return (
+    <div class="teach-more">
       <details open={!handIn}>
         <summary>{texts.howItAddsUp}</summary>
         <GradeAccount assignment={assignment} grade={grade} titleOf={titleOfStep} />
       </details>
+      <EarlierMarks marks={earlierMarks} />
       {!teaching.isAssistant && (assignment.dueAtMs ?? assignment.closesAtMs) && (
         <Extension {...props} />
       )}
-      {0 < twins.length && (
-        <small>
-          {fill(texts.identicalTo, {
-            count: twins.length,
-            names: twins
-              .slice(0, 5)
-              .map(({ name }) => name)
-              .join(', '),
-          })}
-        </small>
-      )}
-      {handIn ? (
-        <>
-          <small>
-            {fill(handIn.isImported ? texts.savedAt : texts.handedInAt, {
-              time: timeText(handIn.atMs),
-            })}
-          </small>
-          {handIn.isOld && <p data-trouble="true">{texts.handInIsOld}</p>}
-          <SubmissionView key={handIn.id} assignment={assignment} learner={learner} />
-        </>
-      ) : (
-        <small>{texts.notHandedIn}</small>
-      )}
-    </SidePanel>
+    </div>
+  );
+}
+
+function EarlierMarks({ marks }: { readonly marks: readonly Mark[] }): VNode | null {
+  if (marks.length === 0) return null;
+  return (
+    <details>
+      <summary>{fill(texts.earlierMarks, { count: marks.length })}</summary>
+      {marks.toReversed().map((mark, at) => (
+        <MarkView key={at} {...mark} />
+      ))}
+    </details>
+  );
+}
+
+function VersionChoice({
+  grade: { handIn, earlierHandIns = [], chosenHandIn },
+  shown,
+  onPick,
+}: {
+  readonly grade: Grade;
+  readonly shown: string | undefined;
+  onPick(id: string): void;
+}): VNode {
+  const earlier = earlierHandIns.toReversed().map(({ id, atMs }) => {
+    const time = timeText(atMs);
+    return [id, id === chosenHandIn ? fill(texts.gradedVersion, { time }) : time] as const;
+  });
+  const newest = handIn
+    ? fill(texts.newestVersion, { time: timeText(handIn.atMs) })
+    : texts.withdrawn;
+  return (
+    <label>
+      {texts.submissionVersion}
+      <Select
+        value={shown ?? ''}
+        options={[[handIn?.id ?? '', newest], ...earlier]}
+        onChange={onPick}
+      />
+      {shown !== (chosenHandIn ?? handIn?.id) && <small>{texts.saveToGradeVersion}</small>}
+    </label>
+  );
+}
+
+function Twins({ view, assignment, learner }: WorkProps): VNode | null {
+  const digestOf = (each: LearnerView) => gradeIn(each, assignment)?.handIn?.digest;
+  const digest = digestOf(learner);
+  const twins = view.learners.filter(
+    (each) => each !== learner && digest && digestOf(each) === digest,
+  );
+  if (twins.length === 0) return null;
+  const names = twins.slice(0, 5).map(({ name }) => name);
+  return <small>{fill(texts.identicalTo, { count: twins.length, names: names.join(', ') })}</small>;
+}
+
+/** Both times of the steps that reached the class later than they were done. */
+function Delays({ assignment, learner }: WorkProps): VNode | null {
+  const { delays, earnedIfAccepted: points } = gradeIn(learner, assignment) ?? {};
+  if (delays === undefined) return null;
+  const message = { type: 'accept-times', learner: learner.id, assignment: assignment.id } as const;
+  const excuses = { outage: texts.delayInOutage, accepted: texts.delayAccepted };
+  return (
+    <details open={points !== undefined}>
+      <summary>{texts.delays}</summary>
+      <div class="class-stack">
+        <ul class="teach-list">
+          {delays.map(({ place, doneAtMs, receivedAtMs, excuse }) => (
+            <li key={place}>
+              {titleOfStep(place)}
+              <small>
+                {fill(texts.delayTimes, {
+                  done: shortTimeText(doneAtMs),
+                  received: shortTimeText(receivedAtMs),
+                })}
+                {excuse && ` · ${excuses[excuse]}`}
+              </small>
+            </li>
+          ))}
+        </ul>
+        {points !== undefined && <small>{fill(texts.delaysUse, { points })}</small>}
+        {!teaching.isAssistant && (
+          <p class="class-actions">
+            {points !== undefined && (
+              <Action label={texts.acceptTimes} message={{ ...message, isAccepted: true }} />
+            )}
+            {delays.some(({ excuse }) => excuse === 'accepted') && (
+              <Action label={texts.unacceptTimes} message={{ ...message, isAccepted: false }} />
+            )}
+          </p>
+        )}
+      </div>
+    </details>
   );
 }
 
@@ -95,76 +204,5 @@ function Extension({ assignment, learner }: WorkProps): VNode {
         <TimeField label={texts.extensionUse} name="due" atMs={extendedToMs} />
       </RequestForm>
     </details>
-  );
-}
-
-function GradeForm({ assignment, learner }: WorkProps): VNode {
-  const {
-    points,
-    earned = 0,
-    isOverridden,
-    comment = '',
-    handIn,
-  } = gradeIn(learner, assignment) ?? {};
-  const key = `${assignment.id} ${learner.id}`;
-  const [draft, setDraft] = useState(drafts.get(key));
-  const keep = ({
-    currentTarget: { name, value },
-  }: {
-    currentTarget: { name: string; value: string };
-  }) => drafts.set(key, { ...drafts.get(key), [name]: value });
-  const read = async (field: Fields) => {
-    const given = field('points') === '' ? null : Number(field('points'));
-    const max = assignment.points;
-    if (
-      max < (given ?? 0) &&
-      !(await ask(fill(texts.morePointsSure, { points: given, max }), texts.save))
-    )
-      return '';
-    return async () => {
-      const ids = { learner: learner.id, assignment: assignment.id };
-      await teaching.ask({ type: 'grade', ...ids, points: given, comment: field('comment') });
-      drafts.delete(key);
-      setDraft(undefined);
-      return '';
-    };
-  };
-  return (
-    <RequestForm
-      label={texts.save}
-      actions={
-        handIn && <Action label={texts.recheck} message={() => recheckAll(assignment, [learner])} />
-      }
-      read={read}
-    >
-      {handIn?.isAfterMark && <p data-trouble="true">{texts.markIsOld}</p>}
-      {draft && <small data-trouble="true">{texts.gradeNotSaved}</small>}
-      <div class="teach-pair">
-        <label>
-          {texts.ownPoints}
-          <input
-            name="points"
-            type="number"
-            min={0}
-            max={1000}
-            step={0.01}
-            placeholder={`${earned}`}
-            defaultValue={draft?.points ?? (isOverridden ? `${points}` : '')}
-            onInput={keep}
-          />
-        </label>
-        <label>
-          {texts.comment}
-          <textarea
-            name="comment"
-            rows={2}
-            maxLength={commentLengthMax}
-            placeholder={texts.commentUse}
-            defaultValue={draft?.comment ?? comment}
-            onInput={keep}
-          />
-        </label>
-      </div>
-    </RequestForm>
   );
 }

@@ -19,9 +19,10 @@ interface HandedFile {
 async function readFiles(
   assignment: Assignment,
   learner: LearnerView,
+  handIn: string,
 ): Promise<readonly HandedFile[]> {
   const all: HandedFile[] = [];
-  for (const [id, files] of Object.entries(await fetchSubmission(assignment, learner))) {
+  for (const [id, files] of Object.entries(await fetchSubmission(assignment, learner, handIn))) {
     // An update of the course may have removed the lesson.
     const start = (await fetchLesson(id).catch(() => undefined))?.files ?? {};
     for (const [key, text] of Object.entries(listOf(files))) {
@@ -36,14 +37,18 @@ async function readFiles(
 export function SubmissionView({
   assignment,
   learner,
+  handIn,
 }: {
   readonly assignment: Assignment;
   readonly learner: LearnerView;
+  readonly handIn: string;
 }): VNode {
   const [files, setFiles] = useState<readonly HandedFile[] | string>(texts.wait);
   const [at, choose] = useState(0);
   useEffect(() => {
-    readFiles(assignment, learner).then(setFiles, (error: Error) => setFiles(error.message));
+    readFiles(assignment, learner, handIn).then(setFiles, (error: Error) =>
+      setFiles(error.message),
+    );
   }, []);
   if (typeof files === 'string') return <p role="status">{files}</p>;
   const file = files[at];

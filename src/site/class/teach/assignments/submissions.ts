@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
+import type { GradeRows } from '../../../../class/grades/gradebook.ts';
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
 import type { Assignment, SubmittedFiles } from '../../../../class/work/work-schemas.ts';
 import { fill } from '../../../../ui/translate.ts';
@@ -7,12 +8,17 @@ import { lang } from '../../../i18n/page-language.ts';
 import { download } from '../../../islands/download.ts';
 import type { LessonData } from '../../../lessons/lesson-page.ts';
 import { siteUrl } from '../../../site-url.ts';
+import { sortableTime } from '../../shared-views.tsx';
 import { safeName, zipEntries } from '../../work/file-names.ts';
 import { teaching, type ViewProps } from '../teaching.ts';
 import { texts } from '../texts.ts';
 
 export interface AssignmentProps extends ViewProps {
   readonly assignment: Assignment;
+}
+
+export interface WorkProps extends AssignmentProps {
+  readonly learner: LearnerView;
 }
 
 /** How far Re-check is. Empty while it does not run. */
@@ -37,28 +43,57 @@ export async function fetchLesson(id: string): Promise<LessonData> {
 export function fetchSubmission(
   assignment: Assignment,
   learner: LearnerView,
+  handIn: string,
 ): Promise<SubmittedFiles> {
-  return teaching.ask({ type: 'read-hand-in', learner: learner.id, assignment: assignment.id });
+  return teaching.ask({
+    type: 'read-hand-in',
+    learner: learner.id,
+    assignment: assignment.id,
+    handIn,
+  });
 }
 
+/** Returns the submission that counts: the newest, unless a marker has chosen an earlier one. */
+function gradedIn(
+  learner: LearnerView,
+  assignment: Assignment,
+): { readonly id: string; readonly atMs: number } | undefined {
+  const { handIn, earlierHandIns, chosenHandIn } = gradeIn(learner, assignment) ?? {};
+  return earlierHandIns?.find(({ id }) => id === chosenHandIn) ?? handIn ?? undefined;
+}
+
+/** Downloads a folder for each learner, and a list that says when each has submitted. */
 export async function downloadSubmissions(
   assignment: Assignment,
   learners: readonly LearnerView[],
-): Promise<string> {
+): Promise<void> {
   const { strToU8, zipSync } = await import('fflate');
+  const { gradebookCsv } = await import('../../../../class/grades/gradebook-files.ts');
   const submissions = [];
+  const rows: GradeRows = [
+    [texts.number, texts.name, texts.submitted, texts.daysLate, texts.otherSubmissions],
+  ];
   for (const learner of learners) {
+    const graded = gradedIn(learner, assignment);
+    if (graded === undefined) continue;
+    const { number, name } = learner;
+    const { daysLate = 0, earlierHandIns = [], handIn } = gradeIn(learner, assignment) ?? {};
+    const others = [...earlierHandIns, handIn ?? graded].filter((each) => each !== graded);
     submissions.push({
-      folder: `${learner.number} ${learner.name}`,
-      files: await fetchSubmission(assignment, learner),
+      folder: `${number} ${name}`,
+      files: await fetchSubmission(assignment, learner, graded.id),
     });
+    rows.push([
+      number,
+      name,
+      sortableTime(graded.atMs),
+      daysLate,
+      others.map(({ atMs }) => sortableTime(atMs)).join('; '),
+    ]);
   }
-  const entries = Object.entries(zipEntries(submissions)).map(([name, text]) => [
-    name,
-    strToU8(text),
-  ]);
+  const files = { ...zipEntries(submissions), 'submissions.csv': gradebookCsv(rows) };
+  const entries = Object.entries(files).map(([name, text]) => [name, strToU8(text)]);
   download(`${safeName(assignment.title)}.zip`, zipSync(Object.fromEntries(entries)));
-  return '';
 }
 
 /** Runs the submissions of these learners, one after another, and stores the results. */
@@ -81,10 +116,11 @@ export async function recheckAll(
 
 /** Returns the number of steps that it has judged. */
 async function recheckOne(assignment: Assignment, learner: LearnerView): Promise<number> {
-  const { handIn, sources = [] } = gradeIn(learner, assignment) ?? {};
+  const { sources = [] } = gradeIn(learner, assignment) ?? {};
+  const handIn = gradedIn(learner, assignment);
   if (!handIn) return 0;
   const { recheck } = await import('./recheck.ts');
-  const files = await fetchSubmission(assignment, learner);
+  const files = await fetchSubmission(assignment, learner, handIn.id);
   const assigned = assignment.steps.filter((_, at) => sources[at]);
   const { results, superseded } = await recheck(
     { files, assigned, passed: learner.passed },

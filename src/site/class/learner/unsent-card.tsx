@@ -1,0 +1,56 @@
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { fill } from '../../../ui/translate.ts';
+import { Button } from '../shared-views.tsx';
+import { lessonsOf } from '../work/collect-work.ts';
+import { stepTitle } from './course-titles.ts';
+import { fileSync, namesOf, unsentFiles } from './file-sync.ts';
+import { membership } from './membership.ts';
+import { readMyClasses } from './my-classes.ts';
+import { saveHomework } from './save-homework.ts';
+import { texts } from './texts.ts';
+
+/** While the server is away: which work has not reached the class, and what the learner can do. */
+export function UnsentCard(): VNode {
+  const [files, setFiles] = useState<readonly string[] | 'unreadable'>([]);
+  const [news, setNews] = useState('');
+  const rounds = fileSync.rounds.value;
+  useEffect(() => void unsentFiles().then(setFiles, () => setFiles('unreadable')), [rounds]);
+  const steps = membership.unsentSteps;
+  return (
+    <section>
+      <h2>{steps.length + files.length === 0 ? texts.allStored : texts.unsentTitle}</h2>
+      {0 < steps.length && (
+        <ul class="class-unsent">
+          {steps.map((stepKey) => (
+            <li key={stepKey}>{stepTitle(stepKey)}</li>
+          ))}
+        </ul>
+      )}
+      {files === 'unreadable' && <p data-trouble="true">{texts.unreadable}</p>}
+      {files !== 'unreadable' && 0 < files.length && (
+        <p>{fill(texts.unsentFiles, { names: namesOf(files) })}</p>
+      )}
+      <small>{texts.unsentUse}</small>
+      {0 < membership.assignments.value.length && (
+        <>
+          <small>{texts.unsentAdvice}</small>
+          <p class="class-actions">
+            <Button
+              label={texts.saveHandIn}
+              onClick={() => saveAll().then(setNews, () => setNews(texts.handInNotSaved))}
+            />
+          </p>
+        </>
+      )}
+      {news && <p role="status">{news}</p>}
+    </section>
+  );
+}
+
+/** The page for submission files may be out of reach, so this one saves a file with the assigned lessons. */
+async function saveAll(): Promise<string> {
+  const name = membership.me.value?.name ?? readMyClasses()[0]?.name ?? '';
+  const lessons = lessonsOf(membership.assignments.value.flatMap(({ steps }) => steps));
+  return await saveHomework({ number: '', name }, lessons);
+}

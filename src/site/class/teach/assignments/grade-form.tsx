@@ -1,0 +1,189 @@
+import { signal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
+import type { Grade } from '../../../../class/grades/grade.ts';
+import { commentLengthMax } from '../../../../class/work/work-limits.ts';
+import type { Mark, Marker } from '../../../../class/work/work-schemas.ts';
+import { fill } from '../../../../ui/translate.ts';
+import { ask } from '../../../frame/ask.ts';
+import { storageName } from '../../../site-url.ts';
+import { readItem, storeItem } from '../../../work/stored-item.ts';
+import { Button, shortTimeText } from '../../shared-views.tsx';
+import { explain } from '../causes.ts';
+import { Action, RequestForm } from '../requests.tsx';
+import { teaching } from '../teaching.ts';
+import { texts } from '../texts.ts';
+import { type MarkDraft, useMarkDraft } from './mark-draft.ts';
+import { recheckAll, type WorkProps } from './submissions.ts';
+
+const nameKey = storageName('teach-name');
+/** Links are shared, so a marker's name is the browser's. */
+const markerName = signal(readItem(nameKey) ?? '');
+
+function authorOf(marker: Marker | undefined): string {
+  if (marker === undefined) return texts.markedEarlier;
+  const { name, isAssistant, atMs } = marker;
+  const unnamed = isAssistant ? texts.anAssistant : texts.anInstructor;
+  const named = isAssistant ? fill(texts.namedAssistant, { name }) : name;
+  return fill(texts.markedBy, { name: name === '' ? unnamed : named, time: shortTimeText(atMs) });
+}
+
+export function MarkView({ points, comment, marker }: Mark): VNode {
+  return (
+    <blockquote class="teach-mark">
+      <strong>{points ?? texts.noPoints}</strong> {comment} <small>{authorOf(marker)}</small>
+    </blockquote>
+  );
+}
+
+function noteOn({ marker }: Mark): string {
+  return marker ? authorOf(marker) : texts.saveKeys;
+}
+
+function markIn(grade: Grade | undefined): Mark {
+  const { isOverridden, points = 0, comment = '', marker } = grade ?? {};
+  return { points: isOverridden ? points : null, comment, marker };
+}
+
+interface FormProps extends WorkProps {
+  /** The submission that the marker looks at. */
+  readonly handIn: string | undefined;
+  onSaved(): void;
+}
+
+/** Shows the stored mark until the marker types. If it changes after that, the form saves only once the marker has chosen. */
+export function GradeForm({ assignment, learner, handIn, onSaved }: FormProps): VNode {
+  const grade = gradeIn(learner, assignment);
+  const [stored, version] = [markIn(grade), grade?.markVersion ?? 0];
+  const [draft, setDraft] = useMarkDraft(assignment.id, learner.id);
+  const shown = draft ?? {
+    points: `${stored.points ?? ''}`,
+    comment: stored.comment,
+    base: version,
+  };
+  const points = shown.points === '' ? null : Number(shown.points);
+  const comment = shown.comment.trim();
+  const isStale =
+    shown.base !== version && (points !== stored.points || comment !== stored.comment);
+  const save = async () => {
+    const work = { learner: learner.id, assignment: assignment.id, handIn };
+    await teaching
+      .ask({ type: 'grade', ...work, points, comment, base: version, by: markerName.value })
+      .catch(explain('conflict', texts.markConflict));
+    setDraft(undefined);
+    onSaved();
+  };
+  const read = async () => {
+    if (isStale) return texts.markConflict;
+    const max = assignment.points;
+    const isSure =
+      (points ?? 0) <= max || (await ask(fill(texts.morePointsSure, { points, max }), texts.save));
+    return isSure ? save : '';
+  };
+  const recheck = grade?.handIn && (
+    <Action label={texts.recheck} message={() => recheckAll(assignment, [learner])} />
+  );
+  return (
+    <RequestForm
+      label={texts.save}
+      actions={
+        <>
+          {recheck}
+          <NameField />
+        </>
+      }
+      read={read}
+    >
+      {grade?.handIn?.isAfterMark && <p data-trouble="true">{texts.markIsOld}</p>}
+      {isStale && (
+        <NewerMark
+          mark={stored}
+          onKeep={() => setDraft({ ...shown, base: version })}
+          onTake={() => setDraft(undefined)}
+        />
+      )}
+      <Fields draft={shown} earned={grade?.earned ?? 0} onChange={setDraft} />
+      <small data-trouble={draft !== undefined}>
+        {draft ? texts.gradeNotSaved : noteOn(stored)}
+      </small>
+    </RequestForm>
+  );
+}
+
+function NewerMark({
+  mark,
+  onKeep,
+  onTake,
+}: {
+  readonly mark: Mark;
+  onKeep(): void;
+  onTake(): void;
+}): VNode {
+  return (
+    <div class="class-stack" role="alert">
+      <p data-trouble="true">{texts.newerMark}</p>
+      <MarkView {...mark} />
+      <p class="class-actions">
+        <Button label={texts.takeNewerMark} onClick={onTake} />
+        <Button label={texts.keepOwnMark} onClick={onKeep} />
+      </p>
+    </div>
+  );
+}
+
+function NameField(): VNode {
+  const rename = (name: string) => {
+    markerName.value = name;
+    storeItem(nameKey, name);
+  };
+  return (
+    <input
+      class="teach-marker"
+      maxLength={40}
+      aria-label={texts.markerName}
+      placeholder={texts.markerName}
+      title={texts.markerNameUse}
+      value={markerName.value}
+      onInput={(event) => rename(event.currentTarget.value)}
+    />
+  );
+}
+
+function Fields({
+  draft,
+  earned,
+  onChange,
+}: {
+  readonly draft: MarkDraft;
+  readonly earned: number;
+  onChange(draft: MarkDraft): void;
+}): VNode {
+  return (
+    <div class="teach-pair">
+      <label>
+        {texts.ownPoints}
+        <input
+          name="points"
+          type="number"
+          min={0}
+          max={1000}
+          step={0.01}
+          placeholder={`${earned}`}
+          value={draft.points}
+          onInput={(event) => onChange({ ...draft, points: event.currentTarget.value })}
+        />
+      </label>
+      <label>
+        {texts.comment}
+        <textarea
+          name="comment"
+          rows={2}
+          maxLength={commentLengthMax}
+          placeholder={texts.commentUse}
+          value={draft.comment}
+          onInput={(event) => onChange({ ...draft, comment: event.currentTarget.value })}
+        />
+      </label>
+    </div>
+  );
+}
