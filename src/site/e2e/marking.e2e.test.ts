@@ -145,6 +145,11 @@ test('a reload with a full storage brings back the class’s newer file, and doe
   for (const text of ['typed', 'typed while full']) await write(text);
   await ada.reload();
   await ada.getByText('In class as').waitFor();
-  await expect.poll(() => ada.evaluate('lab.exec("cat ~/a*.ts")'), patiently).toMatchObject({ stdout: 'typed while full' });
-  expect(await inClass()).toEqual({ version: expect.any(String), files: filesWith('typed while full') });
+  await expect
+    .poll(() => ada.evaluate('lab.exec("cat ~/a*.ts")'), patiently)
+    .toMatchObject({ stdout: 'typed while full' });
+  expect(await inClass()).toEqual({
+    version: expect.any(String),
+    files: filesWith('typed while full'),
+  });
 });
