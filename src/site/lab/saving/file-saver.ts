@@ -127,7 +127,7 @@ export class FileSaver {
     this.#copiedAtMs = { ...copiedAtMs };
     this.#hashes = { ...((this.#sandbox.restored && known) ?? (await this.#hashesNow())) };
     for (const [key, text] of Object.entries(listOf(files)))
-      if (this.#isBehind(key, text)) await this.#write(key, text);
+      if (await this.#isBehind(key, text)) await this.#write(key, text);
     this.#isStarted = true;
     await this.#change((progress) => progress);
   }
@@ -136,10 +136,12 @@ export class FileSaver {
    * Whether the machines came back from before this text was copied from them, as when the storage had room for the
    * text but not for them. Their older text would pass for an edit, and replace it.
    */
-  #isBehind(key: string, text: string): boolean {
+  async #isBehind(key: string, text: string): Promise<boolean> {
     const savedAtMs = this.#sandbox.restored?.savedAtMs ?? Number.POSITIVE_INFINITY;
     const isNewer = savedAtMs < (this.#copiedAtMs[key] ?? 0) && this.#hashes[key] === hashOf(text);
-    return isNewer && !this.#replayed.has(key);
+    if (!isNewer || this.#replayed.has(key)) return false;
+    const content = await this.#read(key);
+    return typeof content !== 'object' || content.text !== text;
   }
 
   #settle(key: string): void {
