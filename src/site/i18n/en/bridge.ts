@@ -14,7 +14,7 @@ export const en = {
   isOn: 'The bridge is on. Give your program this setting, and keep this tab open:',
   connections: 'Open connections: {count}',
   barOn: 'Bridge on',
-  barBehind: 'Bridge on: a reload can lose records',
+  barBehind: 'Reload can lose data',
   behind:
     'Your programs write faster than this tab saves. A reload now can lose recent records, even acknowledged ones. Stop the programs a few seconds before you reload.',
   barOff: 'Bridge off',

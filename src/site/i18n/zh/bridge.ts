@@ -16,7 +16,7 @@ export const zh: typeof en = {
   isOn: '桥接已开启。在程序里使用下面的配置，并保持这个标签页打开：',
   connections: '当前连接数：{count}',
   barOn: '桥接已开启',
-  barBehind: '桥接已开启：刷新可能丢记录',
+  barBehind: '刷新可能丢记录',
   behind:
     '程序写入的速度超过了这个标签页的保存速度。现在刷新页面可能丢失最近的记录，即使它们已被确认。请先停止程序，过几秒再刷新。',
   barOff: '桥接已断开',
