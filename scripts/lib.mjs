@@ -103,7 +103,7 @@ export function buildSandboxesIfNeeded() {
     [
       'src',
       'sandboxes/efak/bin',
-      'scripts/packaging/efak-defaults.properties',
+      'sandboxes/defaults',
       'scripts/packaging/build-sandboxes.mjs',
       'scripts/packaging/build-efak.mjs',
       'package-lock.json',

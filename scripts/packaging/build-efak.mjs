@@ -12,7 +12,7 @@ const home = join(sandboxes, 'efak');
 
 const settingsFile = 'conf/system-config.properties';
 /** Users add passwords and keys to `sandboxes/efak/conf/`. The archives are published, so they get this copy. */
-const defaultSettings = join(root, 'scripts', 'packaging', 'efak-defaults.properties');
+const defaultSettings = join(sandboxes, 'defaults', 'efak', settingsFile);
 
 /** Builds the files that are the same on Node and on lab machines: EFAK's web page and SQLite. */
 export async function buildEfakPage() {

@@ -1,8 +1,9 @@
 import { kafkaHome } from './lab-paths.ts';
 import type { FileContent } from './provider.ts';
 
+// Not `sandboxes/kafka/config/`, because the site would publish the passwords that a user writes there.
 const sources = import.meta.glob<string>(
-  ['../../../sandboxes/kafka/bin/*', '../../../sandboxes/kafka/config/**/*'],
+  ['../../../sandboxes/kafka/bin/*', '../../../sandboxes/defaults/kafka/config/**/*'],
   { query: '?raw', import: 'default', eager: true },
 );
 
@@ -10,7 +11,7 @@ const sources = import.meta.glob<string>(
 export function kafkaHomeFiles(): Readonly<Record<string, FileContent>> {
   const files: Record<string, FileContent> = {};
   for (const [path, content] of Object.entries(sources)) {
-    const inside = path.slice(path.indexOf('/sandboxes/kafka/') + '/sandboxes/kafka'.length);
+    const inside = path.replace(/^.*\/sandboxes(\/defaults)?\/kafka/, '');
     files[kafkaHome + inside] = { content, mode: content.startsWith('#!') ? 0o755 : 0o644 };
   }
   return files;

@@ -103,12 +103,14 @@ function unpackKernel(): string {
 }
 
 function kafkaHomeFiles(): Readonly<Record<string, FileContent>> {
-  const home = join(sandboxes, 'kafka');
-  const files = readdirSync(home, { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^(bin|config)/.test(path) && statSync(join(home, path)).isFile())
-    .map((path) => [
-      `${kafkaHome}/${path.replaceAll('\\', '/')}`,
-      { content: readFileSync(join(home, path)) },
-    ]);
+  const homes = { bin: join(sandboxes, 'kafka'), config: join(sandboxes, 'defaults', 'kafka') };
+  const files = Object.entries(homes).flatMap(([directory, home]) =>
+    readdirSync(home, { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.startsWith(directory) && statSync(join(home, path)).isFile())
+      .map((path) => [
+        `${kafkaHome}/${path.replaceAll('\\', '/')}`,
+        { content: readFileSync(join(home, path)) },
+      ]),
+  );
   return Object.fromEntries(files);
 }

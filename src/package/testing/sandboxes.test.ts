@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
@@ -30,7 +30,7 @@ function cloneWith(paths: readonly string[], files: Readonly<Record<string, stri
 
 test('the archives of EFAK hold nothing from the conf/ that a user edits', () => {
   const settings = 'sandboxes/efak/conf/system-config.properties';
-  const clone = cloneWith(['scripts', 'package.json', 'sandboxes/efak/bin'], {
+  const clone = cloneWith(['scripts', 'package.json', 'sandboxes/efak/bin', 'sandboxes/defaults'], {
     [settings]: 'efak.password=my-secret',
     'sandboxes/efak/conf/client.pem': 'my-secret',
     'sandboxes/efak/web/index.html': '',
@@ -51,17 +51,33 @@ test('the archives of EFAK hold nothing from the conf/ that a user edits', () =>
   expect(readFileSync(join(clone, settings), 'utf8')).toBe('efak.password=my-secret');
 });
 
+test('packing refuses settings that a user has edited or added', () => {
+  const clone = cloneWith(['scripts', 'sandboxes/defaults'], {
+    'sandboxes/kafka/config/kraft/server.properties': 'ssl.key.password=my-secret',
+    'sandboxes/efak/conf/client.pem': 'my-secret',
+  });
+  cpSync(join(clone, 'sandboxes/defaults'), join(clone, 'sandboxes'), {
+    recursive: true,
+    force: false,
+  });
+  const script = join(clone, 'scripts/packaging/build-package.mjs');
+  const { status, stderr } = spawnSync(process.execPath, [script], { encoding: 'utf8' });
+  expect(status).toBe(1);
+  expect(stderr).toContain(': kafka/config/kraft/server.properties, efak/conf/client.pem.');
+});
+
 // Reads git's index, because a user may have edited the working copy.
 test.skipIf(!existsSync(join(packageRoot, '.git')))(
-  'a clone and the archives start with the same settings of EFAK',
+  'sandboxes/defaults/ has a copy of the settings that a clone starts with',
   () => {
-    const staged = execFileSync('git', ['show', ':sandboxes/efak/conf/system-config.properties'], {
-      cwd: packageRoot,
-      encoding: 'utf8',
-    });
-    expect(
-      readFileSync(join(packageRoot, 'scripts/packaging/efak-defaults.properties'), 'utf8'),
-    ).toBe(staged);
+    const staged = (...paths: string[]) =>
+      execFileSync('git', ['ls-files', '--stage', ...paths], {
+        cwd: packageRoot,
+        encoding: 'utf8',
+      });
+    expect(staged('sandboxes/defaults').replaceAll('/defaults/', '/')).toBe(
+      staged('sandboxes/efak/conf', 'sandboxes/kafka/config'),
+    );
   },
 );
 
