@@ -1,6 +1,9 @@
 // A test file's suffixes decide where it runs. CONTRIBUTING.md lists them.
 import { defineConfig } from 'vitest/config';
 
+// The lab's machines have the computer's time zone, and the recordings were made in UTC.
+process.env['TZ'] = 'UTC';
+
 /** `expect.poll` looks again at once, and waits for the event as long as the test may run. */
 const unit = {
   // Loading the broker again for each file takes longer than most of the tests.

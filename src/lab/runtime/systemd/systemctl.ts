@@ -75,7 +75,7 @@ async function restart(ctx: ProgramContext, unit: UnitFile): Promise<ExitCode> {
 async function status(ctx: ProgramContext, unit: UnitFile, options: Options): Promise<ExitCode> {
   const { sub, result, sinceMs, mainPid } = await readState(ctx, unit);
   const active = activeStates[sub];
-  const since = sinceMs === undefined ? '' : ` since ${formatDate('%a %F %T UTC', sinceMs)}`;
+  const since = sinceMs === undefined ? '' : ` since ${formatDate('%a %F %T %Z', sinceMs)}`;
   const loaded = unit.problem
     ? `bad-setting (${unit.problem})`
     : `loaded (${unit.path}; ${await enablement(ctx, unit)})`;

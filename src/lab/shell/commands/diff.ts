@@ -72,7 +72,7 @@ async function compareFolders(ctx: CommandContext, left: string, right: string, 
 async function header(ctx: CommandContext, sign: string, name: string): Promise<string> {
   const stat = await ctx.host.files.stat(pathOf(ctx, name));
   const atMs = stat?.modifiedAtMs ?? ctx.host.clock.nowMs();
-  return `${sign} ${name}\t${formatDate('%Y-%m-%d %H:%M:%S.%N +0000', atMs)}\n`;
+  return `${sign} ${name}\t${formatDate('%Y-%m-%d %H:%M:%S.%N %z', atMs)}\n`;
 }
 
 /** Returns the differences in the plain or the unified format; '' for equal texts. */

@@ -74,7 +74,7 @@ Accepted without effect:  -x`,
   },
 );
 
-const timeFormat = '%Y-%m-%d %H:%M:%S.%N +0000';
+const timeFormat = '%Y-%m-%d %H:%M:%S.%N %z';
 
 export const stat = tool(
   `[OPTION]... FILE...

@@ -74,7 +74,7 @@ Accepted without effect:  -s STRING`,
     const nowMs = ctx.host.clock.nowMs();
     const [written, reference] = [options.value('d'), options.value('r')];
     const fileMs = reference === undefined ? nowMs : (await statOf(ctx, reference)).modifiedAtMs;
-    const zone = options.has('u') ? undefined : ctx.env['TZ'];
+    const zone = options.has('u') ? 'UTC' : ctx.env['TZ'];
     const atMs =
       written === undefined ? fileMs : parseDate(written, nowMs, zoneOffsetMs(zone, nowMs));
     if (atMs === undefined) throw new ToolError(`invalid date ‘${written}’`);

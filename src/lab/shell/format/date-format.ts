@@ -30,12 +30,12 @@ const parts: Readonly<Record<string, Part>> = {
   A: (date) => days[date.getUTCDay()] ?? '',
   b: (date) => shortMonth(date.getUTCMonth()),
   B: (date) => months[date.getUTCMonth()] ?? '',
-  c: (_, atMs) => formatDate('%a %b %e %H:%M:%S %Y', atMs),
+  c: (_, atMs) => formatDate('%a %b %e %H:%M:%S %Y', atMs, 'UTC'),
   C: (date) => two(Math.floor(date.getUTCFullYear() / 100)),
   d: (date) => two(date.getUTCDate()),
-  D: (_, atMs) => formatDate('%m/%d/%y', atMs),
+  D: (_, atMs) => formatDate('%m/%d/%y', atMs, 'UTC'),
   e: (date) => String(date.getUTCDate()).padStart(2),
-  F: (_, atMs) => formatDate('%Y-%m-%d', atMs),
+  F: (_, atMs) => formatDate('%Y-%m-%d', atMs, 'UTC'),
   h: (date) => shortMonth(date.getUTCMonth()),
   H: (date) => two(date.getUTCHours()),
   I: (date) => two(hour12(date)),
@@ -48,23 +48,27 @@ const parts: Readonly<Record<string, Part>> = {
   N: (_, atMs) => `${String(Math.floor(atMs % 1000)).padStart(3, '0')}000000`,
   p: (date) => (date.getUTCHours() < 12 ? 'AM' : 'PM'),
   P: (date) => (date.getUTCHours() < 12 ? 'am' : 'pm'),
-  r: (_, atMs) => formatDate('%I:%M:%S %p', atMs),
-  R: (_, atMs) => formatDate('%H:%M', atMs),
+  r: (_, atMs) => formatDate('%I:%M:%S %p', atMs, 'UTC'),
+  R: (_, atMs) => formatDate('%H:%M', atMs, 'UTC'),
   s: (_, atMs) => String(Math.floor(atMs / 1000)),
   S: (date) => two(date.getUTCSeconds()),
   t: () => '\t',
-  T: (_, atMs) => formatDate('%H:%M:%S', atMs),
+  T: (_, atMs) => formatDate('%H:%M:%S', atMs, 'UTC'),
   u: (date) => String(date.getUTCDay() || 7),
   w: (date) => String(date.getUTCDay()),
-  x: (_, atMs) => formatDate('%m/%d/%y', atMs),
-  X: (_, atMs) => formatDate('%H:%M:%S', atMs),
+  x: (_, atMs) => formatDate('%m/%d/%y', atMs, 'UTC'),
+  X: (_, atMs) => formatDate('%H:%M:%S', atMs, 'UTC'),
   y: (date) => two(date.getUTCFullYear() % 100),
   Y: (date) => String(date.getUTCFullYear()),
 };
 
-/** Returns how far a zone such as `Asia/Shanghai` is ahead of UTC. An unknown zone is UTC, as in the C library. */
+/**
+ * Returns how far a zone such as `Asia/Shanghai` is ahead of UTC. An unknown zone is UTC, as in the C library. Without
+ * one, a machine has the zone of the learner's computer, like Kafka's logs and the panes.
+ */
 export function zoneOffsetMs(timeZone: string | undefined, atMs: number): number {
-  if (timeZone === undefined) return 0;
+  if (timeZone === undefined) return 0 - new Date(atMs).getTimezoneOffset() * 60_000;
+  if (timeZone === 'UTC') return 0;
   // POSIX counts westwards: `CST-8` is ahead of UTC.
   const [, hours] = /^[A-Z]{3,}([-+]?\d+)$/.exec(timeZone) ?? [];
   if (hours !== undefined) return -Number(hours) * 3_600_000;

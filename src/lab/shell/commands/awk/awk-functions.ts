@@ -85,7 +85,7 @@ export const awkFunctions: Readonly<Record<string, Builtin>> = {
   asorti: (call) => sortArray(call, (array) => [...array.keys()]),
   mktime: async ({ text }) => {
     const [year = 0, month = 1, ...rest] = (await text(0)).trim().split(/\s+/).map(Number);
-    return rest.length < 4 ? -1 : Date.UTC(year, month - 1, ...rest.slice(0, 4)) / 1000;
+    return rest.length < 4 ? -1 : new Date(year, month - 1, ...rest.slice(0, 4)).getTime() / 1000;
   },
   match: async ({ state, args, text, regex }) => {
     const found = (await regex(1)).exec(await text(0));

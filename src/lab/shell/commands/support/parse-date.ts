@@ -1,5 +1,11 @@
+import { zoneOffsetMs } from '../../format/date-format.ts';
+
 /** A date as `date -d` reads it: `@seconds`, ISO forms, `now`, `yesterday`, `2 days ago`. In ms. `offsetMs` is that of the local zone. */
-export function parseDate(text: string, nowMs: number, offsetMs = 0): number | undefined {
+export function parseDate(
+  text: string,
+  nowMs: number,
+  offsetMs: number = zoneOffsetMs(undefined, nowMs),
+): number | undefined {
   const trimmed = text.trim();
   const seconds = /^@(-?\d+(?:\.\d+)?)$/.exec(trimmed);
   if (seconds !== null) return Number(seconds[1]) * 1000;
