@@ -6,6 +6,7 @@ import {
   lastLine,
   matchingLine,
   withNumbersOf,
+  withStraySign,
 } from './findings.ts';
 import type { Finding, LabReader } from './lab-reader.ts';
 import type { Check } from './lesson.ts';
@@ -104,9 +105,10 @@ async function checkFile(
   if (text === undefined) return fails(words.foundNoFile);
   if (text.trim() === '') return fails(words.foundEmptyFile);
   const { passed, line } = judge(check.expect, text);
-  if (line === undefined && text.trim().includes('\n')) return fails(words.foundNoLine);
+  if (line === undefined && text.trim().includes('\n'))
+    return fails(withStraySign(words.foundNoLine, text, words));
   const found = describeFinding(check, { stdout: text, line }, words);
-  return { passed, found, output: line ?? '' };
+  return { passed, found: passed ? found : withStraySign(found, text, words), output: line ?? '' };
 }
 
 async function checkCommand(

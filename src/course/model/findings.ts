@@ -1,3 +1,4 @@
+import { codePointName, findStraySigns } from '../../base/wide-punctuation.ts';
 import { type FindingWords, withValues } from './check-texts.ts';
 import type { ExecResult } from './lab-reader.ts';
 
@@ -85,4 +86,15 @@ export function matchingLine(text: string, pattern: string): string | undefined 
   if (index < 0) return undefined;
   const end = text.indexOf('\n', index);
   return text.slice(text.lastIndexOf('\n', index - 1) + 1, end === -1 ? undefined : end);
+}
+
+/** Adds the name of the first stray sign in `source` to a finding, because the quoted text looks right. */
+export function withStraySign(found: string, source: string, words: FindingWords): string {
+  const [stray] = findStraySigns(source);
+  if (stray === undefined) return found;
+  const { sign, ascii } = stray;
+  const note = ascii
+    ? withValues(words.foundWideSign, [sign, ascii])
+    : withValues(words.foundInvisibleSign, [codePointName(sign)]);
+  return `${found} ${note}`;
 }

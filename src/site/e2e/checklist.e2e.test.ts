@@ -144,6 +144,24 @@ test('a page that is left during Retry comes back with the learner’s program',
   expect(await exec(page, 'cat ~/shop/Orders.ts*')).toBe('// mine\n');
 });
 
+test('a check quotes why the daemon has died, and the editor marks a Chinese comma in a setting', async () => {
+  const { page } = await openAt(firstLesson, 'broker');
+  await exec(
+    page,
+    `cp $KAFKA_HOME/config/kraft/server.properties ~/a.properties; echo 'process.roles=broker，controller' >> ~/a.properties`,
+  );
+  await exec(page, 'kafka-server-start.sh -daemon ~/a.properties');
+  const found = async () =>
+    (await page.evaluate("lab.check('broker', { isPatient: false })")).found;
+  await expect
+    .poll(found)
+    .toMatch(
+      /Its log ends with this error: ConfigException: .*process\.roles.*， is Chinese punctuation/,
+    );
+  await page.evaluate("lab.openFile('worker1', '/home/learner/a.properties', { text: '，' })");
+  await page.locator('.cm-line[data-hint^="， is Chinese punctuation"]').waitFor();
+});
+
 test('Show me works with a broken configuration', async () => {
   const { page, card, press } = await openAt(firstLesson, 'broker');
   await exec(page, 'echo broken > $KAFKA_HOME/config/kraft/server.properties');

@@ -2,6 +2,7 @@ import type { FindingWords } from '../check-texts.ts';
 import { lastLine, matchingLine } from '../findings.ts';
 import type { CheckName, NamedCheck, ParametersOf } from '../named-checks.ts';
 import type { StateCheck } from '../state-checks.ts';
+import { fatalErrorOn } from './fatal-error.ts';
 import type { Kafka, KafkaRecord, RecordOptions } from './kafka.ts';
 import type { CheckFunction, Lab } from './lab.ts';
 import { pathInLogs } from './log-directories.ts';
@@ -125,7 +126,10 @@ async function process(lab: Lab, { name, atLeast }: ParametersOf<'process'>): Pr
   const running = all.flat().filter(({ javaName }) => javaName === name);
   const { length: count, 0: first } = running;
   if (atLeast !== undefined) return report(atLeast <= count, 'foundProcesses', [count], count);
-  if (first === undefined) return report(false, 'foundNoProcess');
+  if (first === undefined) {
+    const error = name === 'Kafka' ? await fatalErrorOn(lab.machine()) : undefined;
+    return error ? report(false, 'foundDeadKafka', [error]) : report(false, 'foundNoProcess');
+  }
   const line = `${first.pid} ${name}`;
   return report(true, 'foundProcess', [line], line);
 }

@@ -1,5 +1,5 @@
 import type { FindingWords } from '../check-texts.ts';
-import { describeRecord } from '../findings.ts';
+import { describeRecord, withStraySign } from '../findings.ts';
 import type { Finding, LabReader } from '../lab-reader.ts';
 import type { TypedCheck } from '../lesson.ts';
 import { runNamed } from './built-in.ts';
@@ -20,9 +20,11 @@ export async function runTyped(
   signal?.addEventListener('abort', stop);
   try {
     const verdict = await judge(check, session.lab, reader).catch(verdictOf);
+    const passed = verdict.outcome === 'pass';
+    const found = sentenceOf(verdict, { ...words, ...reader.findings });
     return {
-      passed: verdict.outcome === 'pass',
-      found: sentenceOf(verdict, { ...words, ...reader.findings }),
+      passed,
+      found: passed ? found : withStraySign(found, listValues(verdict), words),
       output: 'named' in check ? String(verdict.values['output'] ?? '') : listValues(verdict),
       waitMs: verdict.waitMs,
       // A cluster that does not respond may never have been started.

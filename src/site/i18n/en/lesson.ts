@@ -90,7 +90,7 @@ export const en = {
     'A WebContainer is starting, which can take half a minute. You need it only to install packages from npm.',
   runInTab: 'Run in this tab instead',
   webcontainerNotKept: 'Runs in a WebContainer. Your work is lost when you leave.',
-  providerInTab: 'in this tab (works offline)',
+  providerInTab: 'in this tab',
   providerWebcontainer: 'in a WebContainer, with npm (online)',
   disk: 'Disk',
   diskUse: 'The lab’s disk: {used} of {size} used',

@@ -55,6 +55,8 @@ export const workbenchEn = {
   differsOffset: 'It reads from the earliest record, not from the latest.',
   differsServers: 'It connects to the lab’s worker1:9092.',
   javaArrow: 'In TypeScript, a lambda’s arrow is =>, not ->.',
+  invisibleCharacter:
+    'This line has an invisible character, {name}. Delete it, or type the line again.',
   widePunctuation: '{sign} is Chinese punctuation. Type {ascii} in English mode.',
   saveFailed: '{name} could not be saved: {reason}',
   notText:

@@ -94,7 +94,7 @@ export const zh: LessonTexts = {
   containerStarting: '正在启动 WebContainer，可能需要半分钟。只有从 npm 安装软件包时才用得到它。',
   runInTab: '改在本标签页中运行',
   webcontainerNotKept: '在 WebContainer 中运行，离开本页即结束。',
-  providerInTab: '在本标签页中，离线也可用',
+  providerInTab: '在本标签页中',
   providerWebcontainer: '在 WebContainer 中，可用 npm（需联网）',
   disk: '磁盘',
   diskUse: '实验磁盘：共 {size}，已用 {used}',

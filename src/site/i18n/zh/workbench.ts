@@ -56,6 +56,7 @@ export const zh: WorkbenchTexts = {
   differsOffset: '从最早的记录开始读，而不是 latest。',
   differsServers: '连接地址换成了实验里的 worker1:9092。',
   javaArrow: 'TypeScript 的 lambda 箭头是 =>，不是 ->。',
+  invisibleCharacter: '这一行有看不见的字符 {name}。请删除它，或重新输入这一行。',
   widePunctuation: '{sign} 是中文标点。请切换到英文输入，改成 {ascii}',
   saveFailed: '{name} 保存失败：{reason}',
   notText:

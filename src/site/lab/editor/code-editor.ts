@@ -101,7 +101,7 @@ export class CodeEditor {
     this.#view.dispatch({ effects: EditorView.scrollIntoView(range, { y: 'nearest', yMargin }) });
   }
 
-  /** Adds what is known about programs only: type errors, completion, types on hovering. */
+  /** Adds the marks of mistakes. For a program, also completion and types on hovering. */
   addChecks(extension: Extension): void {
     this.#view.dispatch({ effects: this.#checks.reconfigure(extension) });
   }

@@ -46,10 +46,9 @@ export class OpenFile implements FilePlace {
     });
     this.#restoreDraft(context);
     this.#unfollow = followFile(files, place, (text) => this.editor.fileChanged(text));
-    if (!this.isProgram) return;
     // The text stays editable while the compiler loads, and without it.
     this.#addChecks(context).catch(() => undefined);
-    void context.runner.warmUp(machine);
+    if (this.isProgram) void context.runner.warmUp(machine);
   }
 
   get isProgram(): boolean {
@@ -89,6 +88,8 @@ export class OpenFile implements FilePlace {
   }
 
   async #addChecks({ sandbox, words, lesson }: EditorContext): Promise<void> {
+    if (!this.isProgram)
+      return this.editor.addChecks((await import('./stray-signs.ts')).straySigns(words));
     const { typeCheck } = await import('./type-check.ts');
     const files = await readProject(sandbox().files, this.machine, this.path);
     files.set(this.path, this.editor.content);
