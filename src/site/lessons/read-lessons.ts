@@ -7,6 +7,7 @@ import { partSchema } from '../../course/model/lesson.ts';
 import { defaultDrawing, type PartDrawing } from '../../course/model/part-drawing.ts';
 import { siteUrl } from '../site-url.ts';
 import type { LessonData, LessonPage, LessonSource } from './lesson-page.ts';
+import { partNumbers } from './part-numbers.ts';
 import { readFiles, readOverlay } from './read-files.ts';
 import { readLab, readWords } from './read-lab.ts';
 import { YamlFile } from './read-yaml.ts';
@@ -37,8 +38,7 @@ export function readLessons(lang: Language): Promise<LessonWithData[]> {
 export async function readParts(lang: Language): Promise<PartWithLessons[]> {
   const lessons = await readLessons(lang);
   const parts = new Map(sources.map((source) => [source.part, source]));
-  // The numbers of the directories, ascending even if `order` has moved a part.
-  const numbers = [...parts.keys()].map((id) => Number.parseInt(id, 10)).sort((a, b) => a - b);
+  const numbers = partNumbers([...parts.keys()]);
   return [...parts].map(([id, source], at) => ({
     id,
     number: numbers[at] ?? at,
