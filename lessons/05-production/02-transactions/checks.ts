@@ -10,13 +10,21 @@ import {
 
 const crashExitCode = 77;
 
-/** Replaces kafkajs in the program. It crashes before or after the first commit of a transaction with records. */
+/** Replaces kafkajs in the program. It crashes before or after the first commit of a transaction with records, or fails a send. */
 const crashingKafka = `
 const kafkajs = require('kafkajs');
 const crashAt = (moment) => process.env.CRASH === moment && process.exit(${crashExitCode});
+let hasRefused = process.env.CRASH !== 'refused';
 function crashing(transaction) {
   let hasSent = false;
-  const sending = (name) => (records) => ((hasSent = true), transaction[name](records));
+  const sending = (name) => async (records) => {
+    if (!hasRefused) {
+      hasRefused = true;
+      throw new kafkajs.KafkaJSError('The check has failed this send.');
+    }
+    hasSent = true;
+    return await transaction[name](records);
+  };
   async function commit() {
     if (hasSent) crashAt('before');
     await transaction.commit();
@@ -98,12 +106,28 @@ export async function booksOnce(lab: Lab) {
     const failure = await runUntil(scratch, moment);
     if (failure) return failure;
   }
+  return (await judgeBooks(scratch, 'after-crashes')) ?? (await survivesFailedSend(scratch));
+}
+
+/** The program may exit or seek back, but must not skip the transfer. */
+async function survivesFailedSend(scratch: Lab): Promise<Verdict> {
+  await scratch.run('transfer eva fay 30; transfer gus hal 40');
+  await scratch.run('node ~/bank/Bookkeeper.ts', { env: { CRASH: 'refused' }, timeoutMs: 45_000 });
+  return (
+    (await runUntil(scratch, '')) ??
+    (await judgeBooks(scratch, 'after-failed-send')) ??
+    pass('once')
+  );
+}
+
+/** Returns a verdict if a transaction is open, or if a transfer is not booked once. */
+async function judgeBooks(scratch: Lab, finding: string): Promise<Verdict | undefined> {
   const open = (await scratch.kafka.transactions()).find(({ state }) => state === 'Ongoing');
   if (open) return fail('left-open', { id: open.transactionalId });
   const wrong = (await readBooks(scratch)).find(
     ({ debits, credits }) => debits !== 1 || credits !== 1,
   );
-  return wrong ? fail('after-crashes', wrong) : pass('once');
+  return wrong && fail(finding, wrong);
 }
 
 /** Returns a verdict if the program does not reach the moment of its crash or, without one, its end. */

@@ -60,6 +60,11 @@ steps:
           commands:
             - *solution
             - sed -i 's/ + 1//' ~/bank/Bookkeeper.ts
+        # Aborts after a failed send, and continues with the next transfer.
+        - fails: once
+          commands:
+            - *solution
+            - sed -i 's/const transaction = .*/& try {/; s/await transaction.commit();/& } catch { await transaction.abort(); }/' ~/bank/Bookkeeper.ts
         # Has a new id at each start.
         - fails: once
           commands:

@@ -1,4 +1,4 @@
-import { fail, type Lab, pass, passIf } from 'brokerlab/checks';
+import { fail, type Lab, pass } from 'brokerlab/checks';
 
 interface Version {
   readonly id: number;
@@ -6,12 +6,21 @@ interface Version {
   readonly schema: string;
 }
 
+interface Field {
+  readonly name: string;
+  readonly type: unknown;
+  readonly default?: unknown;
+}
+
+/** A zero byte and the schema's id. */
+const headerBytes = 5;
+const fixedSizes: Readonly<Record<string, number>> = { null: 0, boolean: 1, float: 4, double: 8 };
 const subject = 'orders-value';
 const versionsPath = `/subjects/${subject}/versions`;
 
 export async function firstOrder(lab: Lab) {
   const [first] = await readOrders(lab);
-  return first ? pass('size', { size: first.value.length, id: first.id }) : fail('no-order');
+  return first ? pass('size', { size: first.bytes.length, id: first.id }) : fail('no-order');
 }
 
 export async function sentWith(lab: Lab, field: string) {
@@ -58,7 +67,9 @@ export async function guardsAllVersions(lab: Lab) {
   );
   if (config === undefined) return fail('no-registry');
   const level = config.compatibilityLevel;
-  return passIf(level === 'FULL_TRANSITIVE', 'level', { level });
+  if (level === 'FULL_TRANSITIVE') return pass('level', { level });
+  const misplaced = await ask(lab, '/config/orders');
+  return fail(misplaced ? 'other-subject' : 'level', { level });
 }
 
 /** A new level does not apply to the versions that exist, so the registry is asked about each pair. */
@@ -88,19 +99,52 @@ async function schemasRemain(lab: Lab) {
 }
 
 export async function sentCoupon(lab: Lab) {
-  const ids = (await readVersions(lab))
-    .filter((each) => hasField(each, 'coupon'))
-    .map(({ id }) => id);
-  const orders = (await readOrders(lab)).filter(({ id }) => ids.includes(id));
-  if (orders.length === 0) return fail('no-field', { field: 'coupon' });
-  return orders.some(({ value }) => value.includes('SPRING')) ? pass() : fail('no-coupon');
+  const versions = (await readVersions(lab)).filter((each) => hasField(each, 'coupon'));
+  const latest = versions.at(-1);
+  if (
+    latest &&
+    fieldsOf(latest).some((field) => field.name === 'coupon' && field.default === 'SPRING')
+  )
+    return fail('coupon-for-all');
+  const coupons = (await readOrders(lab)).flatMap(({ id, bytes }) => {
+    const version = versions.find((each) => each.id === id);
+    return version ? [readField(fieldsOf(version), bytes.slice(headerBytes), 'coupon')] : [];
+  });
+  if (coupons.length === 0) return fail('no-field', { field: 'coupon' });
+  return coupons.includes('SPRING') ? pass() : fail('no-coupon');
 }
 
-/** Values arrive as text, which preserves the bytes of a schema id below 128. */
 async function readOrders(lab: Lab) {
-  return (await lab.kafka.records('orders')).flatMap(({ value }) =>
-    value?.startsWith('\0\0\0\0') ? { id: value.charCodeAt(4), value } : [],
-  );
+  return (await lab.kafka.records('orders', { values: 'hex' })).flatMap(({ value }) => {
+    const bytes = (value?.match(/\w\w/g) ?? []).map((pair) => Number.parseInt(pair, 16));
+    if (bytes[0] !== 0 || bytes.length < headerBytes) return [];
+    return { id: bytes.slice(1, headerBytes).reduce((id, byte) => 256 * id + byte), bytes };
+  });
+}
+
+/** Decodes a record up to one of its fields. An order has only primitive types, and unions of them. */
+function readField(fields: readonly Field[], bytes: number[], wanted: string): unknown {
+  const readNumber = (): number => {
+    let zigzag = 0;
+    for (let scale = 1, byte = 128; 128 <= byte; scale *= 128) {
+      byte = bytes.shift() ?? 0;
+      zigzag += (byte % 128) * scale;
+    }
+    return zigzag % 2 === 0 ? zigzag / 2 : -(zigzag + 1) / 2;
+  };
+  const read = (type: unknown): unknown => {
+    if (Array.isArray(type)) return read(type[readNumber()]);
+    if (typeof type === 'object') return read((type as Field).type);
+    if (type === 'string' || type === 'bytes')
+      return String.fromCharCode(...bytes.splice(0, readNumber()));
+    const size = fixedSizes[String(type)];
+    return size === undefined ? readNumber() : bytes.splice(0, size);
+  };
+  for (const { name, type } of fields) {
+    const value = read(type);
+    if (name === wanted) return value;
+  }
+  return undefined;
 }
 
 async function readVersions(lab: Lab): Promise<readonly Version[]> {
@@ -111,9 +155,12 @@ async function readVersions(lab: Lab): Promise<readonly Version[]> {
   return versions.filter((each) => each !== undefined);
 }
 
-function hasField({ schema }: Version, field: string): boolean {
-  const { fields = [] }: { fields?: { name: string }[] } = JSON.parse(schema);
-  return fields.some(({ name }) => name === field);
+function fieldsOf({ schema }: Version): readonly Field[] {
+  return JSON.parse(schema).fields ?? [];
+}
+
+function hasField(version: Version, field: string): boolean {
+  return fieldsOf(version).some(({ name }) => name === field);
 }
 
 /** Returns undefined if the registry is down or responds with an error. */

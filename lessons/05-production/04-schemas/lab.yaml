@@ -86,6 +86,18 @@ steps:
         # Leaves the rename registered.
         - fails: versions
           commands: [*level]
+        # Gives every old order the coupon.
+        - fails: sent
+          commands:
+            - *delete
+            - "sed -i 's/.*\"yuan\".*/&, {\"name\": \"coupon\", \"type\": \"string\", \"default\": \"SPRING\"}/' ~/shop/order.avsc"
+            - *send
+        # Has the word in another field.
+        - fails: sent
+          commands:
+            - *delete
+            - "sed -i 's/.*\"yuan\".*/&, {\"name\": \"coupon\", \"type\": \"string\", \"default\": \"none\"}/' ~/shop/order.avsc"
+            - node ~/shop/Send.ts ~/shop/order.avsc '{"item":"SPRING","yuan":100}'
         # Turns the guard off for a field without a default.
         - fails: versions
           commands:

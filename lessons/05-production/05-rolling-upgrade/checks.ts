@@ -1,4 +1,4 @@
-import { fail, type Lab, pass, passIf } from 'brokerlab/checks';
+import { fail, type Lab, pass, passIf, pathInLogs } from 'brokerlab/checks';
 
 const brokerIds = [1, 2, 3];
 /** 3.8-IV0 */
@@ -49,6 +49,26 @@ export async function stoppedCleanly(lab: Lab) {
   return pass();
 }
 
+/** Runs a copy of the script on a cluster where no broker can start again. Its waits are shortened. */
+export async function givesUp(lab: Lab) {
+  const script = await lab.machine().read('~/roll.sh');
+  const scratch = await lab.scratch();
+  await scratch.write('~/roll.sh', script);
+  await scratch.start();
+  for (const id of brokerIds)
+    await scratch.run('rm /data/kafka/meta.properties', { machine: `worker${id}` });
+  await scratch.run("sed -i 's/^end=.*/end=$(($(date +%s) + 2))/' /usr/local/bin/wait-for-isr");
+  const { stderr } = await scratch.run('sleep() { command sleep 0.3; }; source ~/roll.sh', {
+    timeoutMs: 40_000,
+  });
+  const stopped: number[] = [];
+  for (const id of brokerIds)
+    if (!(await scratch.machine(`worker${id}`).isListening(9092))) stopped.push(id);
+  if (stopped.length === 0)
+    return fail('restarts-nothing', { error: stderr.trim().split('\n').at(-1) ?? '' });
+  return stopped.length === 1 ? pass() : fail('carries-on', { ids: stopped.join(', ') });
+}
+
 export async function finalized(lab: Lab) {
   const record = (await metadataLog(lab)).findLast(
     ({ data }) => data['name'] === 'metadata.version',
@@ -57,8 +77,9 @@ export async function finalized(lab: Lab) {
   return passIf(level === newestLevel, 'level', { level });
 }
 
-function metadataLog(lab: Lab) {
-  return lab
-    .machine('admin')
-    .metadata('/data/controller/__cluster_metadata-0/00000000000000000000.log');
+async function metadataLog(lab: Lab) {
+  const admin = lab.machine('admin');
+  return await admin.metadata(
+    await pathInLogs(admin, '__cluster_metadata-0/00000000000000000000.log'),
+  );
 }

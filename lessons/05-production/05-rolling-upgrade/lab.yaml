@@ -59,11 +59,12 @@ steps:
       rolled: {code: rolledSafely}
       clean: {code: stoppedCleanly}
       whole: *whole
+      script: {code: givesUp, onlyOnCheck: true}
     solution:
       - &repair
         run: ssh worker1 'sed -i /^log.retention.hours/d ~/server.properties'; lab start worker1 worker2 worker3; wait-for-isr
         timeoutMs: 120000
-      - sed -i 's/sleep 2/wait-for-isr || exit 1/' ~/roll.sh
+      - printf '%s\n' '#!/bin/bash' 'for n in 1 2 3; do' '  lab stop worker$n' '  lab start worker$n' '  wait-for-isr || exit 1' 'done' > ~/roll.sh
       - run: under-load 'bash ~/roll.sh'
         timeoutMs: 180000
     undo:
@@ -72,9 +73,23 @@ steps:
     ways:
       right:
         - - *repair
-          - run: for n in 3 1 2; do lab stop worker$n; lab start worker$n; wait-for-isr; done
+          - echo 'set -e; for n in 3 1 2; do lab stop worker$n; lab start worker$n; wait-for-isr 120; done' > ~/roll.sh
+          - &roll
+            run: bash ~/roll.sh
             timeoutMs: 180000
       wrong:
+        # Only sleeps longer.
+        - fails: script
+          commands:
+            - *repair
+            - echo 'for n in 1 2 3; do lab stop worker$n; lab start worker$n; sleep 15; done' > ~/roll.sh
+            - *roll
+        # Waits, but ignores the result.
+        - fails: script
+          commands:
+            - *repair
+            - echo 'for n in 1 2 3; do lab stop worker$n; lab start worker$n; wait-for-isr; done' > ~/roll.sh
+            - *roll
         - fails: rolled
           commands:
             - *repair

@@ -1,15 +1,11 @@
-import { fail, type Lab, pass, passIf, wait } from 'brokerlab/checks';
+import { fail, type Lab, pass, passIf, pathInLogs, wait } from 'brokerlab/checks';
 
 const brokerIds = [1, 2, 3];
 const finalized = 3;
-const metadataLog = '/data/controller/__cluster_metadata-0/00000000000000000000.log';
+const metadataLog = '__cluster_metadata-0/00000000000000000000.log';
 
 export async function sameClusterId(lab: Lab) {
-  const found =
-    (await lab.machine().properties('/data/controller/meta.properties'))['cluster.id']?.value ?? '';
-  const expected =
-    (await lab.machine('worker1').properties('/data/kafka/meta.properties'))['cluster.id']?.value ??
-    '';
+  const [found, expected] = [await clusterIdOn(lab, 'admin'), await clusterIdOn(lab, 'worker1')];
   return found === expected ? pass() : fail('other-id', { found, expected });
 }
 
@@ -24,7 +20,8 @@ export async function hasState(lab: Lab, expected: number) {
 export async function finalizedLast(lab: Lab) {
   if ((await gauge(lab, 'zkmigrationstate')) !== finalized) return await hasState(lab, finalized);
   const inZooKeeper = new Set<number>();
-  for (const { type, data } of await lab.machine('admin').metadata(metadataLog)) {
+  const admin = lab.machine('admin');
+  for (const { type, data } of await admin.metadata(await pathInLogs(admin, metadataLog))) {
     if (data['zkMigrationState'] === finalized) break;
     if (type !== 'REGISTER_BROKER_RECORD') continue;
     if (data['isMigratingZkBroker']) inZooKeeper.add(Number(data['brokerId']));
@@ -79,6 +76,12 @@ export async function leftMigration(lab: Lab) {
       return fail('migrating', { id });
   }
   return pass();
+}
+
+async function clusterIdOn(lab: Lab, name: string): Promise<string> {
+  const machine = lab.machine(name);
+  const meta = await machine.properties(await pathInLogs(machine, 'meta.properties'));
+  return meta['cluster.id']?.value ?? '';
 }
 
 function zooKeeper(lab: Lab) {

@@ -75,7 +75,9 @@ steps:
       - zookeeper-server-stop.sh
     ways:
       right:
-        - - *provision
+        # Leaves the abandoned log where it is.
+        - - sed -i 's|/data/controller|/data/controller2|' ~/controller.properties
+          - kafka-storage.sh format -c ~/controller.properties --cluster-id=$(kafka-cluster.sh cluster-id --bootstrap-server worker1:9092 | cut -d ' ' -f 3) && kafka-server-start.sh -daemon ~/controller.properties
           - run: roll-out ~/migration.properties 3 2 1 && roll-out ~/kraft.properties 2 3 1
             timeoutMs: 240000
           - lab stop admin; kafka-server-start.sh -daemon ~/controller.properties --override zookeeper.metadata.migration.enable=false; zookeeper-server-stop.sh

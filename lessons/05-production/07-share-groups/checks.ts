@@ -22,6 +22,19 @@ export async function sentOnce(lab: Lab, count: number) {
   return missing ? fail('missing', { mail: missing }) : pass();
 }
 
+/** The group had given up on all mails, and has reached the end again since its latest reset. */
+export async function wasRedelivered(lab: Lab, end: number) {
+  const atEnd = await isDoneUpTo(lab, { group: 'mailers', offset: end });
+  if (atEnd.outcome !== 'pass') return atEnd;
+  const commits = await lab.kafka.shareCommits('mailers');
+  const latestReset = commits.findIndex(
+    ({ stateEpoch }) => stateEpoch === commits.at(-1)?.stateEpoch,
+  );
+  const hadEnded = commits.slice(0, latestReset).some(({ startOffset }) => end <= startOffset);
+  const wentBack = commits.slice(latestReset).some(({ startOffset }) => startOffset < end);
+  return hadEnded && wentBack ? atEnd : fail('not-redelivered');
+}
+
 export async function isParked(lab: Lab) {
   if ((await valuesIn(lab, '~/dead.txt')).includes('no-address')) return pass();
   const { positions } = await lab.kafka.shareGroup('mailers');

@@ -74,7 +74,7 @@ steps:
     show: [tools, 'topic:mails']
     checks:
       sent: {code: sentOnce, with: 6}
-      done: {code: isDoneUpTo, with: {group: mailers, offset: 7}}
+      done: {code: wasRedelivered, with: 7}
       limit: {code: allowsAttempts}
     solution:
       - *rewind
@@ -100,5 +100,10 @@ steps:
           commands:
             - kafka-share-groups.sh --bootstrap-server worker1:9092 --reset-offsets --group mailers --topic mails --execute --to-earliest
             - kafka-console-share-consumer.sh --bootstrap-server worker1:9092 --topic mails --command-config ~/mailer.properties --max-messages 7 >> ~/sent.txt
+        # Reads the mails past the share group.
+        - fails: done
+          commands:
+            - *limit
+            - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic mails --partition 0 --offset 4 --max-messages 3 >> ~/sent.txt
         - fails: limit
           commands: [*rewind, *send]

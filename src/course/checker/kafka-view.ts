@@ -4,11 +4,14 @@ import { GroupAdmin } from '../../kafka/client/admin/group-admin.ts';
 import { describeQuorum } from '../../kafka/client/admin/quorum-admin.ts';
 import { TransactionAdmin } from '../../kafka/client/admin/transaction-admin.ts';
 import { BrokerError, ClientError } from '../../kafka/client/connection/client-errors.ts';
-import { consumerOffsetsTopic } from '../../kafka/protocol/internal-topics.ts';
+import {
+  consumerOffsetsTopic,
+  shareGroupStateTopic,
+} from '../../kafka/protocol/internal-topics.ts';
 import type { Group, Kafka, OffsetRange, Position, Quorum, Topic } from '../model/checks/kafka.ts';
 import { fail, ReadError, wait } from '../model/checks/verdict.ts';
 import { readCommits, readRecords } from './read-records.ts';
-import { readShareGroup } from './read-share-group.ts';
+import { readShareCommits, readShareGroup } from './read-share-group.ts';
 
 /** Lends an admin client for one call. */
 export type WithAdmin = <T>(use: (admin: Admin) => Promise<T>) => Promise<T>;
@@ -32,6 +35,10 @@ export function kafkaView(withAdmin: WithAdmin): Kafka {
         await findGroup(admin, group);
         return await readCommits(admin, group, await readOffsets(admin, consumerOffsetsTopic));
       }),
+    shareCommits: (group) =>
+      ask(async (admin) =>
+        readShareCommits(admin, group, await readOffsets(admin, shareGroupStateTopic)),
+      ),
     transactions: () => ask((admin) => new TransactionAdmin(admin).list()),
     quorum: () => ask(readQuorum),
     acls: () => ask(async (admin) => (await import('./read-security.ts')).readAcls(admin)),

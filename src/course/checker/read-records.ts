@@ -1,3 +1,4 @@
+import { toHex } from '../../base/hex.ts';
 import type { Admin } from '../../kafka/client/admin/admin.ts';
 import { throwIfError } from '../../kafka/client/admin/response-errors.ts';
 import { fetchCall } from '../../kafka/client/connection/api-calls.ts';
@@ -17,6 +18,7 @@ import type { Commit, KafkaRecord, OffsetRange, RecordOptions } from '../model/c
 const partitionMaxBytes = 1_048_576;
 const readBytesMax = 8 * partitionMaxBytes;
 const decoder = new TextDecoder();
+const readers = { text: asText, long: asLong, hex: asHex };
 
 export async function readRecords(
   admin: Admin,
@@ -32,7 +34,7 @@ export async function readRecords(
       offset,
       timestamp,
       key: asText(key),
-      value: values === 'long' ? asLong(value) : asText(value),
+      value: readers[values ?? 'text'](value),
       headers: Object.fromEntries(headers.map((header) => [header.key, asText(header.value)])),
     }));
   });
@@ -61,7 +63,7 @@ function commitOf({ key, value, timestamp }: DecodedRecord, group: string): Comm
   return { topic, partition, timestamp, offset, leaderEpoch };
 }
 
-async function readRange(
+export async function readRange(
   admin: Admin,
   topic: string,
   { partition, start, end }: OffsetRange,
@@ -107,6 +109,10 @@ async function fetchFrom(
 
 function asText(bytes: Uint8Array | null): string | null {
   return bytes && decoder.decode(bytes);
+}
+
+function asHex(bytes: Uint8Array | null): string | null {
+  return bytes && toHex(bytes);
 }
 
 /** Quotes a value that is not a Long, so that the text `3` does not pass as the count 3. */

@@ -20,6 +20,8 @@ export interface Kafka {
   positions(group: string, topic: string): Promise<readonly Position[]>;
   /** Returns the group's commits that `__consumer_offsets` still has, oldest first. */
   commits(group: string): Promise<readonly Commit[]>;
+  /** Returns the share group's states that `__share_group_state` still has, oldest first within a partition. */
+  shareCommits(group: string): Promise<readonly ShareCommit[]>;
   transactions(): Promise<readonly Transaction[]>;
   quorum(): Promise<Quorum>;
   /** Needs a cluster with an authorizer. */
@@ -63,8 +65,8 @@ export interface RecordOptions {
   readonly last?: number | undefined;
   /** By partition: the first offset to read. */
   readonly from?: Readonly<Record<number, number>> | undefined;
-  /** `long` turns the eight bytes of a count into digits. The default is `text`. */
-  readonly values?: 'text' | 'long' | undefined;
+  /** `long` turns the eight bytes of a count into digits, and `hex` returns any bytes. The default is `text`. */
+  readonly values?: 'text' | 'long' | 'hex' | undefined;
   /** The default is `read_uncommitted`. */
   readonly isolation?: 'read_uncommitted' | 'read_committed' | undefined;
 }
@@ -118,6 +120,14 @@ export interface Commit {
   /** The epoch of the last record that the consumer has read. -1 if the client has sent none. */
   readonly leaderEpoch: number;
   readonly timestamp: number;
+}
+
+export interface ShareCommit {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly startOffset: number;
+  /** Rises with each reset of the group's offsets. */
+  readonly stateEpoch: number;
 }
 
 export interface Transaction {

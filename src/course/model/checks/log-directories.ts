@@ -2,7 +2,12 @@ import { resolvePath } from '../../../base/paths.ts';
 import type { Machine, Process } from './machine.ts';
 
 /** Those of our presets and of Kafka's sample settings, and Kafka's default. A stopped node does not tell its own. */
-const usualDirectories = ['/data/kafka', '/tmp/kraft-combined-logs', '/tmp/kafka-logs'];
+const usualDirectories = [
+  '/data/kafka',
+  '/data/controller',
+  '/tmp/kraft-combined-logs',
+  '/tmp/kafka-logs',
+];
 const settingNames = ['log.dirs', 'log.dir', 'metadata.log.dir'];
 
 /**
