@@ -162,6 +162,15 @@ test('a check quotes why the daemon has died, and the editor marks a Chinese com
   await page.locator('.cm-line[data-hint^="， is Chinese punctuation"]').waitFor();
 });
 
+test('the text’s command says that its daemon has exited, and why', async () => {
+  const { page } = await openAt(firstLesson, 'broker');
+  await exec(page, 'rm -r /tmp/kraft-combined-logs');
+  const command = page.locator('lab-command', { hasText: '-daemon' }).first();
+  await command.locator('[data-action="run"]').dispatchEvent('click');
+  await command.getByText('Kafka has exited').waitFor();
+  expect(await command.locator('[data-result]').textContent()).toContain('meta.properties');
+});
+
 test('Show me works with a broken configuration', async () => {
   const { page, card, press } = await openAt(firstLesson, 'broker');
   await exec(page, 'echo broken > $KAFKA_HOME/config/kraft/server.properties');

@@ -25,6 +25,9 @@ const stoppableMs = 1200;
 /** A shorter wait for the terminal is not worth a badge. */
 const noticedMs = 300;
 
+/** A command that ends by starting Kafka in the background on its own machine. */
+const startsDaemon = /^(?!.*\bssh\b).*kafka-server-start\.sh +-daemon [^;&|]*$/s;
+
 /** The blocks whose command has not been typed yet. Another click on one must not run it twice. */
 const waiting = new Set<HTMLElement>();
 
@@ -44,6 +47,7 @@ export async function runCommand(run: CommandRun, wish?: 'interrupt' | 'elsewher
     // Input for a program has no status of its own.
     const result = await (ifBusy === 'type' ? outcome.result : showProgress(run, outcome));
     if (isInText) showOutput(run, result);
+    if (result.status === 0 && startsDaemon.test(sourceOf(command))) await reportDeadDaemon(run);
   } catch (error) {
     say(command, error instanceof Error ? error.message : String(error));
   }
@@ -118,6 +122,16 @@ async function showProgress(
   else if (wasStopped(ended.status)) showBadge(command, 'stopped', text.commandStopped);
   else showBadge(command, 'failed', fill(text.commandFailed, { status: ended.status }));
   return ended;
+}
+
+/** `-daemon` succeeds even if the server exits a moment later. */
+async function reportDeadDaemon({ lab, command, context: { text } }: CommandRun): Promise<void> {
+  const badge = command.querySelector('.run-badge');
+  const { daemonFailure } = await import('./watch-daemon.ts');
+  const error = await daemonFailure(lab, command.dataset['machine'] ?? '');
+  if (error === undefined || !badge?.isConnected) return;
+  showBadge(command, 'failed', text.daemonExited);
+  say(command, error);
 }
 
 function focusRun(command: HTMLElement): void {

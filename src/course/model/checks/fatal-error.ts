@@ -8,6 +8,11 @@ const fatalEntry =
 /** Returns the exception with which the machine's last Kafka daemon has exited, if it has. */
 export async function fatalErrorOn(machine: Machine): Promise<string | undefined> {
   if ((await machine.stat(outputPath)) === undefined) return undefined;
-  const [, exception] = [...(await machine.read(outputPath)).matchAll(fatalEntry)].at(-1) ?? [];
+  return fatalErrorIn(await machine.read(outputPath));
+}
+
+/** Returns the exception of the last fatal entry in a server's output. */
+export function fatalErrorIn(output: string): string | undefined {
+  const [, exception] = [...output.matchAll(fatalEntry)].at(-1) ?? [];
   return exception?.replace(/^(\w+\.)+(?=\w+:)/, '');
 }

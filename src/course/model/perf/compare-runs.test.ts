@@ -19,6 +19,7 @@ test('a run is compared with the previous one of this lab', () => {
     ],
     difference: -0.5,
     isWithinSpread: false,
+    isUnconfirmed: true,
   });
 });
 

@@ -14,6 +14,8 @@ export interface Comparison {
   readonly difference: number;
   /** True if repeats of one of the two runs differ by at least as much. */
   readonly isWithinSpread: boolean;
+  /** True if neither setting has been repeated, so that the noise is unknown. */
+  readonly isUnconfirmed: boolean;
 }
 
 /** Returns the last run of the same tool before this one. A pasted run follows only another pasted run. */
@@ -32,7 +34,9 @@ export function compareRuns(
   const others = isRepeat(before, run) ? runs.filter((other) => other !== run) : runs;
   const spread = Math.max(spreadOf(before, others), spreadOf(run, others));
   const gap = rangeOf([before.recordsPerSecond, run.recordsPerSecond]);
-  return { changes: changesBetween(before, run), difference, isWithinSpread: gap <= spread };
+  const changes = changesBetween(before, run);
+  const isUnconfirmed = spread < 0 && 0 < changes.length;
+  return { changes, difference, isWithinSpread: gap <= spread, isUnconfirmed };
 }
 
 /** The settings that affect speed come first. */

@@ -60,6 +60,7 @@ export const en = {
   stopAndRun: 'Press Ctrl-C there, then run',
   runningIn: 'Running in {machine} …',
   commandDone: 'Done',
+  daemonExited: 'Kafka has exited',
   commandFailed: 'Failed (exit {status})',
   linesAbove: 'The terminal shows {count} more lines above these.',
   copy: 'Copy',

@@ -20,6 +20,9 @@ export const en = {
   noCommand: 'Command unknown',
   unset: 'not set',
   unknownSetting: 'unknown setting, ignored',
+  unconfirmed: 'unsure',
+  unconfirmedHint:
+    'Each setting has run only once, so this may be noise. Repeat the test to find out.',
   withinSpread: 'noise',
   withinSpreadHint: 'Repeats of the same command have differed by at least this much.',
   overlay: 'Overlay',

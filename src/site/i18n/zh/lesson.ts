@@ -66,6 +66,7 @@ export const zh: LessonTexts = {
   stopAndRun: '先在那里按 Ctrl-C，再运行',
   runningIn: '正在 {machine} 上运行 …',
   commandDone: '已完成',
+  daemonExited: 'Kafka 已退出',
   commandFailed: '失败（退出码 {status}）',
   linesAbove: '终端里在这些内容之前还有 {count} 行。',
   copy: '复制',

@@ -22,6 +22,8 @@ export const zh: typeof en = {
   noCommand: '命令未知',
   unset: '未设置',
   unknownSetting: '未知配置，已忽略',
+  unconfirmed: '待确认',
+  unconfirmedHint: '每种设置只运行过一次，这个差异可能只是波动。重复测试即可确认。',
   withinSpread: '波动',
   withinSpreadHint: '同一条命令重复运行时，结果的差异不小于这个数。',
   overlay: '叠加',

@@ -1,6 +1,6 @@
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { explainErrors } from './explain-errors.ts';
+import { explainErrors, findSilentHabits } from './explain-errors.ts';
 
 const words = {
   javaArrow: 'arrow',
@@ -23,4 +23,12 @@ test.each([
   ['print(1)；', [[8, '； for ;']]],
 ])('the errors of %s', (source, expected) => {
   expect(explain(source)).toEqual(expected);
+});
+
+test.each([
+  [String.raw`line.split("\\W+")`, [String.raw`.split(/\W+/`]],
+  [String.raw`line.replaceAll('[^\\p{L}]', '')`, [String.raw`.replaceAll(/[^\p{L}]/gu`]],
+  [String.raw`line.split('\n').map((each) => each.split(' '))`, []],
+])('the silent habits of %s', (source, expected) => {
+  expect(findSilentHabits(source, words).map(({ message }) => message)).toEqual(expected);
 });

@@ -61,6 +61,25 @@ export function explainErrors(
   });
 }
 
+/** Finds `split("\\W+")`. It compiles, but only Java reads the string as a pattern. */
+export function findSilentHabits(source: string, words: ErrorWords): readonly Diagnostic[] {
+  const calls = source.matchAll(
+    /\.(split|replaceAll)\((["'])((?:\\\\[a-zA-Z.|]|\[\^?\\\\\w).*?)\2/g,
+  );
+  return Array.from(calls, ({ 0: java, 1: method, 3: pattern = '', index }) => {
+    const literal = pattern.replaceAll('\\\\', '\\').replaceAll('/', '\\/');
+    const flags = (method === 'replaceAll' ? 'g' : '') + (literal.includes('\\p{') ? 'u' : '');
+    const message = fill(words.javaHabit, { java, typeScript: `.${method}(/${literal}/${flags}` });
+    return {
+      from: index,
+      to: index + java.length,
+      severity: 'warning',
+      message,
+      markClass: habitClass,
+    };
+  });
+}
+
 function habitAt(at: number, source: string, words: ErrorWords): string | undefined {
   const start = Math.max(0, at - 200);
   const near = source.slice(start, at + 200);

@@ -5,7 +5,7 @@ import { type EditorView, hoverTooltip, keymap, ViewPlugin } from '@codemirror/v
 import type { WorkerShape } from '@valtown/codemirror-ts/worker';
 import { wrap } from 'comlink';
 import { typesOfPackages } from '../lesson-packages.ts';
-import { type ErrorWords, explainErrors } from './explain-errors.ts';
+import { type ErrorWords, explainErrors, findSilentHabits } from './explain-errors.ts';
 import { habitHints } from './habit-hints.ts';
 import workerUrl from './type-check-worker.ts?worker&url';
 
@@ -34,7 +34,8 @@ export async function typeCheck(
   for (const [each, code] of files) await worker.updateFile({ path: each, code });
   const lint = async ({ state }: EditorView) => {
     const errors = await worker.getLints({ path, diagnosticCodesToIgnore: [] });
-    return explainErrors(errors, state.doc.toString(), words);
+    const source = state.doc.toString();
+    return [...explainErrors(errors, source, words), ...findSilentHabits(source, words)];
   };
   return [
     habitHints,

@@ -113,3 +113,11 @@ test('while the learner feeds a producer, the consumer has the room', () => {
   const sizes = arranged(['editor', producer, consumer, program, 'topology'], use);
   expect(rowsOf(sizes)).toEqual({ [producer]: 3, [program]: 1, [consumer]: 6 });
 });
+
+test('without an editor in view, each file is a tab of its own machine’s terminal', () => {
+  const shown = ['worker1', 'worker2', 'worker3'];
+  const open = [...shown, ...[3, 1, 2].map((n) => `file:worker${n}:/a.properties`)];
+  expect(stacksOf(planLayout({ shown, open }, space)).map(({ panes }) => panes)).toEqual(
+    shown.map((machine) => [machine, `file:${machine}:/a.properties`]),
+  );
+});

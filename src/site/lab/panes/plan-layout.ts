@@ -127,7 +127,10 @@ function withTabs(start: Layout | undefined, open: readonly string[]): Layout | 
   return layout;
 }
 
-/** Prefers a stack of the same kind, then a wide one, then one with few tabs. */
+/**
+ * Prefers a stack of the same kind, then a wide one, then one with few tabs. A file never hides behind the terminal of
+ * another machine while there is a choice.
+ */
 function distance({ front, panes }: Stack, pane: string): number {
   const isSlim = ['files', 'topology', 'cluster'].includes(front);
   const differences = [
@@ -135,6 +138,12 @@ function distance({ front, panes }: Stack, pane: string): number {
     isTerminal(front) !== isTerminal(pane),
     isSlim,
     isSlim,
+    isTerminal(front) && pane.startsWith('file:') && !isOnMachine(front, pane.split(':')[1]),
   ];
   return differences.filter(Boolean).length + panes.length / 100;
+}
+
+/** A machine's terminals are `worker1`, `worker1-2` and so on. */
+function isOnMachine(terminal: string, machine: string | undefined): boolean {
+  return terminal === machine || terminal.replace(/-\d+$/, '') === machine;
 }

@@ -122,11 +122,18 @@ function isIgnored(name: string, { command, state }: ListedRun): boolean {
   return state !== 'pasted' && ignoresProperty(command, name);
 }
 
-function Difference({ difference, isWithinSpread }: Comparison): VNode | null {
+function Difference({ difference, isWithinSpread, isUnconfirmed }: Comparison): VNode | null {
   if (!Number.isFinite(difference)) return null;
   const percent = `${difference < 0 ? '−' : '+'}${formatShare(Math.abs(difference))}`;
-  if (!isWithinSpread)
-    return <span>{difference < 1 ? percent : `×${formatNumber(difference + 1)}`}</span>;
+  // Noise does not double a rate.
+  if (1 <= difference && !isWithinSpread) return <span>{`×${formatNumber(difference + 1)}`}</span>;
+  if (isUnconfirmed && -0.5 < difference)
+    return (
+      <abbr title={text.unconfirmedHint}>
+        {percent} {text.unconfirmed}
+      </abbr>
+    );
+  if (!isWithinSpread) return <span>{percent}</span>;
   return (
     <abbr title={text.withinSpreadHint}>
       {percent} {text.withinSpread}
