@@ -155,9 +155,7 @@ test('a check quotes why the daemon has died, and the editor marks a Chinese com
     (await page.evaluate("lab.check('broker', { isPatient: false })")).found;
   await expect
     .poll(found)
-    .toMatch(
-      /Its log ends with this error: ConfigException: .*process\.roles.*， is Chinese punctuation/,
-    );
+    .toMatch(/Its log ends with this error: IOException: .*process\.roles has full-width/);
   await page.evaluate("lab.openFile('worker1', '/home/learner/a.properties', { text: '，' })");
   await page.locator('.cm-line[data-hint^="， is Chinese punctuation"]').waitFor();
 });
