@@ -1,4 +1,5 @@
 import { toHex } from '../../base/hex.ts';
+import { TaskQueue } from '../../base/task-queue.ts';
 import { blobsOf } from '../people/learners.ts';
 import { Members, serviceRestart } from '../people/members.ts';
 import { PersonalCodes } from '../people/secrets.ts';
@@ -31,7 +32,7 @@ export class HostedClass implements ClassParts {
   readonly files: ClassFiles = new ClassFiles(this);
   readonly views: ClassViews = new ClassViews(this);
   readonly tell: ClassNews = new ClassNews(this, this.views);
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #changes = new TaskQueue();
 
   constructor(ports: ClassPorts, options: ClassOptions) {
     this.options = options;
@@ -69,9 +70,7 @@ export class HostedClass implements ClassParts {
 
   /** Runs changes one after another. For a change that first checks the state, such as whether a number is taken. */
   inTurn<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.#turn.then(change);
-    this.#turn = done.catch(() => undefined);
-    return done;
+    return this.#changes.run(change);
   }
 
   /** Ends the timers and all connections. */

@@ -13,7 +13,7 @@ async function openSchool() {
   const a = await cluster.run(school.start('a'));
   const b = await cluster.run(school.start('b'));
   const leads = (server: typeof a, classNumber: number) =>
-    server.rooms.classroom(classNumber) !== undefined;
+    server.classes.classroom(classNumber) !== undefined;
   await cluster.until(() =>
     [0, 1].every((classNumber) => leads(a, classNumber) !== leads(b, classNumber)),
   );
@@ -42,8 +42,8 @@ test('when a server dies, the other one continues its class, and no event is los
   await cluster.run(late);
   expect(await failures(room)).toEqual(['Ada 10']);
   expect(await failures(1 - room)).toEqual(['Bo 3']);
-  expect(b.rooms.servers).toEqual([b.url]);
-  expect(b.rooms.isServer(a.url)).toBe(true);
+  expect(b.classes.servers).toEqual([b.url]);
+  expect(b.classes.isServer(a.url)).toBe(true);
 });
 
 test('a server below a base path is known by its origin', () => {
@@ -90,7 +90,7 @@ test('a server that cannot reach Kafka closes its class, and learners continue w
 test('a server that closes hands its class over at once', async () => {
   const { cluster, a, b, room, learner, failures, leads } = await openSchool();
   await cluster.run(failMany(learner, 0, 5));
-  await cluster.run(a.rooms.close());
+  await cluster.run(a.classes.close());
   await cluster.until(() => leads(b, room), 4_000);
   await cluster.run(failMany(learner, 5, 10));
   expect(await failures(room)).toEqual(['Ada 10']);
@@ -119,7 +119,7 @@ test('a class that the owner adds gets a leader, and the other classes keep thei
   await cluster.until(() => leads(a, 2) || leads(b, 2), 30_000);
   await cluster.run(failMany(await cluster.run(school.join(2, 'Cy')), 0, 2));
   expect(await failures(2)).toEqual(['Cy 2']);
-  expect([a.rooms.classCount, b.rooms.classCount]).toEqual([3, 3]);
+  expect([a.classes.classCount, b.classes.classCount]).toEqual([3, 3]);
   expect([await codeOf(0), await codeOf(1)]).toEqual(codes);
 });
 
@@ -137,7 +137,7 @@ test('learners expire while all servers are stopped, but their class does not', 
     countsHelped: false,
   };
   await cluster.run((await cluster.run(school.teach(0))).ask({ type: 'assign', assignment }));
-  await cluster.run(first.rooms.close());
+  await cluster.run(first.classes.close());
   await cluster.stop();
   cluster.clock.advance(3 * 86_400_000);
   await cluster.start();

@@ -1,5 +1,6 @@
 import type { Disposable } from '../../base/disposable.ts';
 import { sleep } from '../../base/scheduler.ts';
+import { TaskQueue } from '../../base/task-queue.ts';
 import { Admin } from '../../kafka/client/admin/admin.ts';
 import { GroupAdmin } from '../../kafka/client/admin/group-admin.ts';
 import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
@@ -79,7 +80,7 @@ export class Classes implements ClassHost {
   #sweeping: Disposable | undefined;
   #isClosed = false;
   #partitionCount = 0;
-  #adding: Promise<unknown> = Promise.resolve();
+  readonly #additions = new TaskQueue();
 
   private constructor(ports: ClassesPorts, options: ClassesOptions) {
     this.#ports = ports;
@@ -117,7 +118,7 @@ export class Classes implements ClassHost {
   }
 
   addClass(): Promise<number> {
-    const added = this.#adding.then(async () => {
+    return this.#additions.run(async () => {
       const classNumber = await openEventTopic(this.#ports, this.#options, this.classCount);
       if (classesMax <= classNumber) throw new RejectedError('too-many-classes');
       this.#partitionCount = await openEventTopic(this.#ports, this.#options, classNumber + 1);
@@ -125,8 +126,6 @@ export class Classes implements ClassHost {
       else this.#rebalanceUntilLed(classNumber);
       return classNumber;
     });
-    this.#adding = added.catch(() => undefined);
-    return added;
   }
 
   async moveIn(classNumber: number, backup: string): Promise<void> {
@@ -183,7 +182,7 @@ export class Classes implements ClassHost {
     this.#ports.scheduler.after(3 * retryMs, () => this.#rebalanceUntilLed(classNumber));
   }
 
-  /** Returns the room for a browser's first message. Class 0 refuses the codes and tokens that lead nowhere. */
+  /** Returns the class for a browser's first message. Class 0 refuses the codes and tokens that lead nowhere. */
   classOf(entry: EntryMessage | undefined, address: string): number {
     if (entry === undefined) return 0;
     const classNumber = classOfEntry(entry, this.initialClassCount);
@@ -347,7 +346,7 @@ export class Classes implements ClassHost {
   #lose(classNumber: number, led: LedClass, error: unknown): void {
     if (this.#led.get(classNumber) !== led) return;
     this.#drop(classNumber);
-    this.#ports.warn(`The class in room ${classNumber} is closed for now: ${error}`);
+    this.#ports.warn(`Class ${classNumber} is closed for now: ${error}`);
     this.#ports.scheduler.after(retryMs, () => {
       if (this.#isClosed) return;
       // Another server may lead the class by now. Only the group knows.

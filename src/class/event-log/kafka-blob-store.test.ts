@@ -5,10 +5,10 @@ import { KafkaBlobStore } from './kafka-blob-store.ts';
 
 test('a deleted file leaves the disk of an idle server', async () => {
   const cluster = await startTestCluster();
-  const topic = { bootstrapServers: cluster.bootstrap, topic: 'rooms' };
+  const topic = { bootstrapServers: cluster.bootstrap, topic: 'classes' };
   const store = new KafkaBlobStore(cluster.client(), topic);
   const onDisk = async () => {
-    const directory = '/kafka-logs/rooms-files-0';
+    const directory = '/kafka-logs/classes-files-0';
     const names = (await cluster.files.list(directory)).map(({ name }) => `${directory}/${name}`);
     return (await Promise.all(names.map((name) => readTextFile(cluster.files, name)))).join();
   };

@@ -1,5 +1,6 @@
 import type { Disposable } from '../../base/disposable.ts';
 import { toHex } from '../../base/hex.ts';
+import { TaskQueue } from '../../base/task-queue.ts';
 import { TimeoutError } from '../../kafka/client/connection/client-errors.ts';
 import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 import { Consumer } from '../../kafka/client/consumer/consumer.ts';
@@ -26,7 +27,7 @@ export class KafkaBlobStore implements BlobStore {
   #producer: Producer | undefined;
   #consumer: Consumer | undefined;
   /** The consumer reads one text at a time. */
-  #reading: Promise<unknown> = Promise.resolve();
+  readonly #reads = new TaskQueue();
   #rolling: Disposable | undefined;
   /** The texts that were stored since the start. Events may not point to them yet. Undefined after the sweep. */
   #fresh: Set<string> | undefined = new Set();
@@ -121,9 +122,7 @@ export class KafkaBlobStore implements BlobStore {
   }
 
   get(blob: StoredBlob): Promise<string | undefined> {
-    const read = this.#reading.then(() => this.#read(blob));
-    this.#reading = read.catch(() => undefined);
-    return read;
+    return this.#reads.run(() => this.#read(blob));
   }
 
   async #read({ id, offset }: StoredBlob): Promise<string | undefined> {

@@ -8,7 +8,7 @@ import { KafkaEventLog, NoLongerWriterError } from './kafka-event-log.ts';
 const announced = (text: string): ClassEvent => ({ type: 'announced', text });
 
 async function openLogs(cluster: TestCluster) {
-  const topic = { bootstrapServers: cluster.bootstrap, topic: 'rooms' };
+  const topic = { bootstrapServers: cluster.bootstrap, topic: 'classes' };
   await openEventTopic(cluster.client(), topic, 1);
   return (machine: string) => new KafkaEventLog(cluster.client(machine), topic, 0);
 }
@@ -78,7 +78,7 @@ test('a log opens after Kafka has deleted all of its events', async () => {
   await cluster.run(textsOf(first));
   await cluster.run(first.append(announced('old')));
   const admin = Admin.create(cluster.client(), { 'bootstrap.servers': cluster.bootstrap });
-  await cluster.run(admin.deleteRecords([{ topic: 'rooms', partition: 0, offset: 2 }]));
+  await cluster.run(admin.deleteRecords([{ topic: 'classes', partition: 0, offset: 2 }]));
   const second = logOn('b');
   expect(await cluster.run(textsOf(second))).toEqual([]);
   await cluster.run(second.append(announced('new')));

@@ -106,7 +106,7 @@ export class KafkaEventLog implements EventLog {
         if (record.offset !== next || this.#epoch < epochOf(record)) break;
         next += 1;
       }
-      if (next < to) throw new NoLongerWriterError('Another server leads this room now.');
+      if (next < to) throw new NoLongerWriterError('Another server leads this class now.');
     });
     this.#isWriter.catch(() => undefined);
   }

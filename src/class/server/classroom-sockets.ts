@@ -14,7 +14,7 @@ import { forward } from './forward-socket.ts';
 import { clientAddress } from './trusted-proxies.ts';
 
 export interface SocketsOptions {
-  readonly rooms: Classes;
+  readonly classes: Classes;
   /** The class's Kafka clusters by class. */
   readonly clusters: ReadonlyMap<number, BridgedCluster>;
   readonly learnersMax: number;
@@ -101,7 +101,7 @@ export class ClassroomSockets {
     if (origin === undefined || !URL.canParse(origin)) return false;
     const { publicUrl = '' } = this.#options;
     if (URL.canParse(publicUrl) && new URL(publicUrl).origin === origin) return true;
-    return new URL(origin).host === host || this.#options.rooms.isServer(origin);
+    return new URL(origin).host === host || this.#options.classes.isServer(origin);
   }
 
   /** Returns the address of the browser whose connection another server forwards. Undefined for other requests. */
@@ -123,15 +123,15 @@ export class ClassroomSockets {
     const visitor = { ...origin, socket, path, entered: () => visit.dispose() };
     socket.once('message', (data, isBinary) => {
       if (isBinary) return socket.close(unsupportedData, 'text only');
-      const { rooms } = this.#options;
+      const { classes } = this.#options;
       const first = String(data);
-      const room = rooms.classOf(
+      const room = classes.classOf(
         port === undefined
           ? entryMessageSchema.safeParse(parseJson(first)).data
           : { type: 'resume', token: first },
         origin.address,
       );
-      const classroom = rooms.classroom(room);
+      const classroom = classes.classroom(room);
       if (classroom === undefined) this.#forward(visitor, room, first);
       else if (port === undefined) this.#enterClass(visitor, classroom, first);
       else this.#enterCluster(visitor, classroom.learnerOf(first), { room, port: Number(port) });
@@ -145,7 +145,7 @@ export class ClassroomSockets {
 
   /** Tells a browser where else it finds its class if this server dies. */
   #tellServers(socket: WebSocket): void {
-    const { servers } = this.#options.rooms;
+    const { servers } = this.#options.classes;
     if (1 < servers.length) socket.send(JSON.stringify({ type: 'servers', servers }));
   }
 
@@ -168,7 +168,7 @@ export class ClassroomSockets {
     classNumber: number,
     first: string,
   ) {
-    const leader = this.#options.rooms.leaderOf(classNumber);
+    const leader = this.#options.classes.leaderOf(classNumber);
     // Two servers may disagree for a moment. They must not forward in circles.
     if (leader === undefined || isForwarded) {
       return socket.close(tryAgainLater, 'another server takes over');

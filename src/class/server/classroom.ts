@@ -101,7 +101,7 @@ export async function openClassroom(
   };
   const warn = (message: string) => void process.stderr.write(`${message}\n`);
   const { tool, sendScore } = ltiIn(folder);
-  const rooms = await Classes.open(
+  const classes = await Classes.open(
     { ...ports, clusterOf, warn, sendScore, moveInAt: moveToServer(secret) },
     {
       bootstrapServers: shared?.bootstrapServers ?? kafka?.bootstrapServers ?? '',
@@ -116,7 +116,7 @@ export async function openClassroom(
   );
   const proof = createHash('sha256').update(`server ${secret}`).digest('hex');
   const sockets = new ClassroomSockets({
-    rooms,
+    classes,
     clusters,
     learnersMax,
     proof,
@@ -125,14 +125,14 @@ export async function openClassroom(
     trustedProxies,
   });
   sockets.accept(server);
-  const closeLti = serveLti(server, { rooms, tool, publicUrl, texts: options.texts });
+  const closeLti = serveLti(server, { classes, tool, publicUrl, texts: options.texts });
   const close = async () => {
     closeLti();
     sockets.close();
-    await rooms.close();
+    await classes.close();
     await kafka?.stop();
   };
-  return runningClassroom(rooms, secret, close);
+  return runningClassroom(classes, secret, close);
 }
 
 /** Most servers have no platform, so the tool and its library are loaded when one calls. */

@@ -12,7 +12,7 @@ const patienceMs = 10_000;
 
 export interface TestServer {
   readonly url: string;
-  readonly rooms: Classes;
+  readonly classes: Classes;
   readonly scheduler: PausableScheduler;
 }
 
@@ -39,11 +39,11 @@ export class ClassroomServers {
     const clusterOf = () => new RecordedCluster();
     const url = `http://${machine}`;
     const options = { topic: 'classroom', retentionMs: 86_400_000, learnersMax: 1_000 };
-    const rooms = await Classes.open(
+    const classes = await Classes.open(
       { ...ports, scheduler, warn, clusterOf },
       { ...options, bootstrapServers: this.cluster.bootstrap, url, initialClassCount, secret },
     );
-    const server = { url, rooms, scheduler };
+    const server = { url, classes, scheduler };
     this.#servers.set(url, server);
     this.#gone.delete(url);
     return server;
@@ -70,12 +70,12 @@ export class ClassroomServers {
 
   /** Connects a browser with the class in a class, by way of any server that it can reach. */
   connect(classNumber: number): TestBrowser | undefined {
-    for (const { url, rooms } of this.#servers.values()) {
+    for (const { url, classes } of this.#servers.values()) {
       if (this.#gone.has(url)) continue;
-      const leader = this.#servers.get(rooms.leaderOf(classNumber) ?? '');
+      const leader = this.#servers.get(classes.leaderOf(classNumber) ?? '');
       const isForwarded = leader !== undefined && !this.#gone.has(leader.url);
-      const there = isForwarded ? leader.rooms.classroom(classNumber) : undefined;
-      const classroom = rooms.classroom(classNumber) ?? there;
+      const there = isForwarded ? leader.classes.classroom(classNumber) : undefined;
+      const classroom = classes.classroom(classNumber) ?? there;
       if (classroom !== undefined) return new TestBrowser(classroom, '10.0.0.1');
     }
     return undefined;

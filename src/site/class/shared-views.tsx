@@ -45,28 +45,6 @@ export function ScreenView({ screen, texts, fontSize = 12, onKeys }: ScreenProps
   );
 }
 
-interface ButtonProps {
-  readonly label: string;
-  readonly kind?: 'primary' | 'quiet';
-  readonly isPressed?: boolean;
-  readonly disabled?: boolean;
-  onClick(): unknown;
-}
-
-export function Button({ label, kind, isPressed, disabled, onClick }: ButtonProps): VNode {
-  return (
-    <button
-      type="button"
-      class={kind}
-      aria-pressed={isPressed}
-      disabled={disabled}
-      onClick={() => onClick()}
-    >
-      {label}
-    </button>
-  );
-}
-
 export type Fields = (name: string) => string;
 
 /** Keeps the browser from sending a form, and returns its fields. */

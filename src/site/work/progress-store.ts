@@ -1,3 +1,4 @@
+import { TaskQueue } from '../../base/task-queue.ts';
 import { emptyProgress, joinProgress, type LessonProgress } from '../../course/model/progress.ts';
 import { IndexedDatabase, type Table } from '../../lab/runtime/indexed-database.ts';
 import { progressChanged, progressForgotten } from '../islands/page-signals.ts';
@@ -35,7 +36,8 @@ type Change = (progress: StoredProgress) => StoredProgress;
 
 /** The changes that are not stored yet, by lesson and in order. */
 const pending = new Map<string, { readonly lesson: LessonVersion; readonly changes: Change[] }>();
-let queue: Promise<unknown> = Promise.resolve();
+/** Runs this tab's reads and writes in the order of the calls. */
+const queue = new TaskQueue();
 
 const database = new IndexedDatabase<{ progress: StoredProgress }>(storageName('brokerlab'), {
   progress: 'progress',
@@ -50,17 +52,10 @@ async function inTransaction<T>(
   return await database.transact(mode, ({ progress }) => work(progress));
 }
 
-/** Runs this tab's reads and writes in the order of the calls. */
-function inTurn<T>(task: () => Promise<T>): Promise<T> {
-  const done = queue.then(task);
-  queue = done.catch(() => undefined);
-  return done;
-}
-
 /** Returns the work on all versions of the lesson, from all tabs. Rejects if the storage cannot be read. */
 export function readProgress(lesson: LessonVersion): Promise<StoredProgress> {
   const read = () => inTransaction('readonly', (store) => load(store, lesson));
-  return inTurn(async () => (await read().catch(read)) ?? withPending(joined(lesson, [])));
+  return queue.run(async () => (await read().catch(read)) ?? withPending(joined(lesson, [])));
 }
 
 /**
@@ -68,7 +63,7 @@ export function readProgress(lesson: LessonVersion): Promise<StoredProgress> {
  * this tab, and is tried again with the next one.
  */
 export function changeProgress(lesson: LessonVersion, change: Change): Promise<boolean> {
-  return inTurn(async () => {
+  return queue.run(async () => {
     pending.set(lesson.id, {
       lesson,
       changes: [...(pending.get(lesson.id)?.changes ?? []), change],
@@ -83,7 +78,7 @@ export function changeProgress(lesson: LessonVersion, change: Change): Promise<b
 export function changeLessons(
   changes: readonly (readonly [LessonVersion, Change])[],
 ): Promise<void> {
-  return inTurn(async () => {
+  return queue.run(async () => {
     if (!(await write(changes))) throw new DOMException('The storage is blocked.', 'SecurityError');
     for (const [{ id }] of changes) progressChanged.send(id);
   });
@@ -91,7 +86,7 @@ export function changeLessons(
 
 /** Tries the changes again that could not be stored. Returns whether none is left. */
 export function flushProgress(): Promise<boolean> {
-  return inTurn(async () => pending.size === 0 || (await write([]).catch(() => false)));
+  return queue.run(async () => pending.size === 0 || (await write([]).catch(() => false)));
 }
 
 /** Stores the pending changes and these. Each lesson is left with one record. */
@@ -133,7 +128,7 @@ function withPending(progress: StoredProgress): StoredProgress {
 /** Returns the ids of the lessons that have any progress. Rejects if the storage cannot be read. */
 export function lessonsWithProgress(): Promise<readonly string[]> {
   const read = () => inTransaction('readonly', (store) => store.keys());
-  return inTurn(async () => {
+  return queue.run(async () => {
     const keys = (await read().catch(read)) ?? [];
     return [...new Set([...keys.map((key) => String(key).replace(/@.*/, '')), ...pending.keys()])];
   });
@@ -141,7 +136,7 @@ export function lessonsWithProgress(): Promise<readonly string[]> {
 
 /** Deletes the progress in all versions of a lesson. */
 export function forgetProgress(lessonId: string): Promise<void> {
-  return inTurn(async () => {
+  return queue.run(async () => {
     pending.delete(lessonId);
     progressForgotten.send(lessonId);
     await inTransaction('readwrite', (store) => store.delete(keysOf(lessonId)));

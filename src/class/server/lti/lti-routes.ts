@@ -10,7 +10,7 @@ import { translationsOf } from './lti-words.ts';
 import { newWindowPage } from './new-window-page.ts';
 
 export interface LtiOptions {
-  readonly rooms: Classes;
+  readonly classes: Classes;
   tool(): Promise<LtiTool>;
   /** The address that learners open. By default, the request's host. */
   readonly publicUrl: string | undefined;
@@ -66,7 +66,7 @@ async function respond(
   response: ServerResponse,
   options: LtiOptions,
 ): Promise<void> {
-  const { rooms, publicUrl = `http://${request.headers.host}` } = options;
+  const { classes, publicUrl = `http://${request.headers.host}` } = options;
   const site = publicUrl.replace(/\/$/, '');
   const allow = methods[route] ?? [];
   response.setHeader('cache-control', 'no-store').setHeader('x-content-type-options', 'nosniff');
@@ -80,7 +80,7 @@ async function respond(
   const isSecure = site.startsWith('https:');
   const cookieOf = (state: string) => `__Host-lti-${state}=1`;
   if (route === '/lti/login') {
-    const { url, state } = tool.login(rooms.platforms, params, `${site}/lti/launch`);
+    const { url, state } = tool.login(classes.platforms, params, `${site}/lti/launch`);
     if (request.headers['sec-fetch-dest'] === 'iframe') {
       const page = newWindowPage(params, translationsOf('newWindow', options.texts));
       return void response.writeHead(200, pageHeaders).end(page);
@@ -95,8 +95,8 @@ async function respond(
   const state = params.get('state') ?? '';
   if (isSecure && !request.headers.cookie?.split('; ').includes(cookieOf(state)))
     throw new LaunchError('not-valid');
-  const launch = await tool.verify(rooms.platforms, params.get('id_token') ?? '', state);
-  response.writeHead(303, { location: `${site}/class#${await signIn(rooms, launch)}` }).end();
+  const launch = await tool.verify(classes.platforms, params.get('id_token') ?? '', state);
+  response.writeHead(303, { location: `${site}/class#${await signIn(classes, launch)}` }).end();
 }
 
 async function sendKeys(

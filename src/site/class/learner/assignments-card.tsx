@@ -4,13 +4,14 @@ import { gradeIn } from '../../../class/grades/assignment-rows.ts';
 import type { Grade } from '../../../class/grades/grade.ts';
 import { deadlinesOf, failuresOf } from '../../../class/grades/grade-words.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { listOf } from '../../work/file-list.ts';
 import { flush, flushTab } from '../../work/flush.ts';
 import { GradeAccount } from '../grade-account.tsx';
-import { Button, timeText } from '../shared-views.tsx';
+import { timeText } from '../shared-views.tsx';
 import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
 import { AssignedSteps } from './assigned-steps.tsx';
 import { openStepsOf, questionBeforeSubmitting } from './before-submitting.ts';
@@ -164,14 +165,11 @@ export function AssignmentCard({ assignment }: { readonly assignment: Assignment
       {grade && <Feedback assignment={assignment} grade={grade} />}
       {isClosed && <p>{texts.isClosed}</p>}
       <p class="class-actions">
-        <Button
-          kind="primary"
-          label={texts.handIn}
-          disabled={isClosed || news === texts.handingIn}
-          onClick={send}
-        />
+        <Button class="primary" disabled={isClosed || news === texts.handingIn} onClick={send}>
+          {texts.handIn}
+        </Button>
         {!isClosed && grade?.handIn?.mayWithdraw && (
-          <Button label={texts.withdraw} onClick={takeBack} />
+          <Button onClick={takeBack}>{texts.withdraw}</Button>
         )}
         {grade?.handIn && (
           <small>{fill(texts.handedIn, { time: timeText(grade.handIn.atMs) })}</small>

@@ -2,10 +2,11 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Consent, Lead } from '../../../class/messages/client-messages.ts';
 import type { HintView, PollView } from '../../../class/messages/server-messages.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { PollResults } from '../board.tsx';
 import { newMessageId } from '../class-connection.ts';
-import { Button, ScreenView } from '../shared-views.tsx';
+import { ScreenView } from '../shared-views.tsx';
 import { tabNote } from '../tab-note.ts';
 import { addressOf, lessonOfPage, notFollowed } from './following.ts';
 import { membership } from './membership.ts';
@@ -32,8 +33,10 @@ export function RequestCard({
     <section role="alert">
       <p>{fill(question[consent], { name: by })}</p>
       <p class="class-actions">
-        <Button kind="primary" label={texts.allow} onClick={() => answer(true)} />
-        <Button label={texts.decline} onClick={() => answer(false)} />
+        <Button class="primary" onClick={() => answer(true)}>
+          {texts.allow}
+        </Button>
+        <Button onClick={() => answer(false)}>{texts.decline}</Button>
       </p>
     </section>
   );
@@ -65,12 +68,12 @@ export function HintCard({ hint: { id, text, command } }: { readonly hint: HintV
       <p>{text}</p>
       {command !== null && <pre>{command}</pre>}
       <p class="class-actions">
-        <Button
-          kind="primary"
-          label={command === null ? texts.thanks : texts.runIt}
-          onClick={accept}
-        />
-        <Button kind="quiet" label={texts.noThanks} onClick={() => answer(false)} />
+        <Button class="primary" onClick={accept}>
+          {command === null ? texts.thanks : texts.runIt}
+        </Button>
+        <Button class="quiet" onClick={() => answer(false)}>
+          {texts.noThanks}
+        </Button>
       </p>
       {needsLab && <p>{texts.startLabFirst}</p>}
     </section>
@@ -98,10 +101,11 @@ export function PollCard({ poll }: { readonly poll: PollView }): VNode {
         poll.options.map((option, choice) => (
           <Button
             key={option}
-            label={option}
-            isPressed={voted.value === `${poll.id} ${choice}`}
+            aria-pressed={voted.value === `${poll.id} ${choice}`}
             onClick={() => vote(choice)}
-          />
+          >
+            {option}
+          </Button>
         ))
       ) : (
         <PollResults poll={poll} texts={texts} />
@@ -121,10 +125,9 @@ export function LeadCard({ lead }: { readonly lead: Lead }): VNode {
       <h2>{{ suggest: texts.suggests, follow: texts.follows, lock: texts.locked }[mode]}</h2>
       <a href={address}>{section?.querySelector('h2, h3')?.textContent ?? step ?? lesson}</a>
       {mode === 'follow' && (
-        <Button
-          label={isFollowing ? texts.stopFollowing : texts.followAgain}
-          onClick={() => (notFollowed.value = isFollowing ? address : '')}
-        />
+        <Button onClick={() => (notFollowed.value = isFollowing ? address : '')}>
+          {isFollowing ? texts.stopFollowing : texts.followAgain}
+        </Button>
       )}
     </section>
   );
@@ -143,10 +146,9 @@ export function ShownCard({ name }: { readonly name: string }): VNode {
   return (
     <section>
       <p>{fill(texts.isShown, { name })}</p>
-      <Button
-        label={isLooking ? texts.stopLooking : texts.look}
-        onClick={() => setLooking(!isLooking)}
-      />
+      <Button onClick={() => setLooking(!isLooking)}>
+        {isLooking ? texts.stopLooking : texts.look}
+      </Button>
       {isLooking && screen && <ScreenView screen={screen} texts={texts} />}
     </section>
   );

@@ -3,11 +3,11 @@ import { render, type VNode } from 'preact';
 import { gradeIn } from '../../../class/grades/assignment-rows.ts';
 import { deadlinesOf } from '../../../class/grades/grade-words.ts';
 import type { Assignment } from '../../../class/work/work-schemas.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { keepingPlace } from '../../islands/keep-place.ts';
 import { ClassTimer, Countdown } from '../board.tsx';
 import { readClassItem } from '../class-token.ts';
-import { Button } from '../shared-views.tsx';
 import { tabNote } from '../tab-note.ts';
 import { AssignmentCard } from './assignments-card.tsx';
 import { openStepsOf } from './before-submitting.ts';
@@ -114,11 +114,9 @@ function Reminder(): VNode | null {
   };
   return (
     <p class="class-ui class-reminder">
-      <Button
-        kind="primary"
-        label={fill(texts.openAssignment, { title: assignment.title })}
-        onClick={open}
-      />
+      <Button class="primary" onClick={open}>
+        {fill(texts.openAssignment, { title: assignment.title })}
+      </Button>
     </p>
   );
 }
@@ -206,7 +204,7 @@ function SharingBadge(): VNode {
       <span>
         {isShown ? texts.isShownToClass : texts.isWatched} {0 < keyboardForMs && texts.isTypedIn}
       </span>
-      <Button label={texts.stop} onClick={stop} />
+      <Button onClick={stop}>{texts.stop}</Button>
     </p>
   );
 }
@@ -217,8 +215,10 @@ function ClaimCard(): VNode {
     <section>
       <p>{fill(texts.unclaimed, { count: membership.unclaimed.value.length })}</p>
       <p class="class-actions">
-        <Button kind="primary" label={texts.claim} onClick={() => membership.claim(true)} />
-        <Button label={texts.disown} onClick={() => membership.claim(false)} />
+        <Button class="primary" onClick={() => membership.claim(true)}>
+          {texts.claim}
+        </Button>
+        <Button onClick={() => membership.claim(false)}>{texts.disown}</Button>
       </p>
     </section>
   );
@@ -250,7 +250,9 @@ function Panel(): VNode | null {
     <aside class="class-ui class-panel" aria-label={texts.theClass}>
       <header>
         <strong>{texts.theClass}</strong>
-        <Button kind="quiet" label={texts.close} onClick={closePanel} />
+        <Button class="quiet" onClick={closePanel}>
+          {texts.close}
+        </Button>
       </header>
       {request.value && <RequestCard {...request.value} />}
       {0 < membership.unclaimed.value.length && <ClaimCard />}

@@ -5,6 +5,7 @@ import type { EntryMessage } from '../../../class/messages/client-messages.ts';
 import type { ServerMessage } from '../../../class/messages/server-messages.ts';
 import { nameKey } from '../../../class/people/display-name.ts';
 import { isPersonalCode } from '../../../class/people/join-code.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
@@ -14,7 +15,7 @@ import { ClassConnection } from '../class-connection.ts';
 import { readClassItem, readClassToken, storeClassToken } from '../class-token.ts';
 import { part } from '../page-part.ts';
 import { refusalText } from '../refusal.ts';
-import { Button, type Fields, submitted } from '../shared-views.tsx';
+import { type Fields, submitted } from '../shared-views.tsx';
 import { isDrill } from '../work/drill-work.ts';
 import { activateClass, type MyClass, readMyClasses, rememberClass } from './my-classes.ts';
 import { texts } from './texts.ts';
@@ -131,7 +132,7 @@ function LeftWork(): VNode | null {
   };
   return (
     <p class="class-actions">
-      {fill(texts.leftWork, { name })} <Button label={texts.deleteLeft} onClick={erase} />
+      {fill(texts.leftWork, { name })} <Button onClick={erase}>{texts.deleteLeft}</Button>
     </p>
   );
 }
@@ -159,7 +160,7 @@ function MyClasses(): VNode {
             {each.token === activeToken ? (
               <small>{texts.activeClass}</small>
             ) : (
-              <Button label={texts.switchClass} onClick={() => switchTo(each)} />
+              <Button onClick={() => switchTo(each)}>{texts.switchClass}</Button>
             )}
           </p>
         ))}

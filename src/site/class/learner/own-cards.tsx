@@ -1,11 +1,12 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { sharedPrefix } from '../../../class/cluster/cluster-user.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { siteUrl } from '../../site-url.ts';
-import { Button, type Fields, submitted } from '../shared-views.tsx';
+import { type Fields, submitted } from '../shared-views.tsx';
 import { tabNote } from '../tab-note.ts';
 import { membership } from './membership.ts';
 import { texts } from './texts.ts';
@@ -55,7 +56,7 @@ export function AccountCard({ onVersions }: { onVersions(): unknown }): VNode {
       {me?.title && <p>{me.title}</p>}
       <small>{texts.whatIsSeen}</small>
       <p class="class-actions">
-        <Button label={texts.earlierVersions} onClick={onVersions} />
+        <Button onClick={onVersions}>{texts.earlierVersions}</Button>
       </p>
       {me && membership.hasCluster.value && (
         <p>
@@ -73,15 +74,12 @@ export function AccountCard({ onVersions }: { onVersions(): unknown }): VNode {
         </details>
       )}
       <p class="class-actions">
-        <Button label={texts.signOut} onClick={() => location.assign(siteUrl(`${lang}/class/`))} />
+        <Button onClick={() => location.assign(siteUrl(`${lang}/class/`))}>{texts.signOut}</Button>
         <a href={siteUrl(`${lang}/class/`)}>{texts.myClasses}</a>
         {me?.isEnrolled === false && (
-          <Button
-            kind="quiet"
-            label={texts.leave}
-            disabled={membership.trouble.value !== ''}
-            onClick={leave}
-          />
+          <Button class="quiet" disabled={membership.trouble.value !== ''} onClick={leave}>
+            {texts.leave}
+          </Button>
         )}
       </p>
     </section>

@@ -1,6 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
@@ -10,7 +11,6 @@ import { flush } from '../../work/flush.ts';
 import { deleteAllWork, readStoredWork, type StoredLesson, zipOf } from '../../work/stored-work.ts';
 import { enterOnce, newMessageId } from '../class-connection.ts';
 import { storeClassItem, storeClassToken } from '../class-token.ts';
-import { Button } from '../shared-views.tsx';
 import { fileSync, isStoredInClass } from './file-sync.ts';
 import { membership } from './membership.ts';
 import { readMyClasses } from './my-classes.ts';
@@ -67,12 +67,13 @@ export function SignOut({
         </details>
       )}
       <p class="class-actions">
-        <Button
-          label={texts.exportWork}
-          onClick={() => downloadWork().catch(() => setNews(texts.unreadable))}
-        />
-        <Button kind="primary" label={texts.signOutAndDelete} onClick={() => signOut(true)} />
-        <Button label={texts.signOutAndKeep} onClick={() => signOut(false)} />
+        <Button onClick={() => downloadWork().catch(() => setNews(texts.unreadable))}>
+          {texts.exportWork}
+        </Button>
+        <Button class="primary" onClick={() => signOut(true)}>
+          {texts.signOutAndDelete}
+        </Button>
+        <Button onClick={() => signOut(false)}>{texts.signOutAndKeep}</Button>
       </p>
       <p role="status">{news}</p>
     </div>

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
-import { Button } from '../shared-views.tsx';
 import { lessonsOf } from '../work/collect-work.ts';
 import { stepTitle } from './course-titles.ts';
 import { fileSync, namesOf, unsentFiles } from './file-sync.ts';
@@ -36,10 +36,9 @@ export function UnsentCard(): VNode {
         <>
           <small>{texts.unsentAdvice}</small>
           <p class="class-actions">
-            <Button
-              label={texts.saveHandIn}
-              onClick={() => saveAll().then(setNews, () => setNews(texts.handInNotSaved))}
-            />
+            <Button onClick={() => saveAll().then(setNews, () => setNews(texts.handInNotSaved))}>
+              {texts.saveHandIn}
+            </Button>
           </p>
         </>
       )}

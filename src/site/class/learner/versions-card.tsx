@@ -2,11 +2,11 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { LearnerRequest } from '../../../class/messages/client-messages.ts';
 import type { EarlierVersion, SavedLesson } from '../../../class/work/saved-files.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { type FileList, listOf } from '../../work/file-list.ts';
-import { Button } from '../shared-views.tsx';
 import { readEditedFiles, unsavedIn } from '../work/collect-work.ts';
 import { lessonTitle, loadTitles } from './course-titles.ts';
 import { namesOf, restoreFile } from './file-sync.ts';
@@ -114,10 +114,9 @@ function Files({ lesson, version }: { readonly lesson: string; readonly version:
         <details key={key} class="class-version" open={entries.length === 1}>
           <summary>{key.replace('/home/learner/', ':~/')}</summary>
           <pre tabIndex={0}>{text}</pre>
-          <Button
-            label={texts.restoreFile}
-            onClick={() => restore(key, text).then(setNews, () => setNews(texts.unreadable))}
-          />
+          <Button onClick={() => restore(key, text).then(setNews, () => setNews(texts.unreadable))}>
+            {texts.restoreFile}
+          </Button>
         </details>
       ))}
       {news && (

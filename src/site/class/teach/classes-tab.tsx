@@ -1,9 +1,10 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { ClassSummary } from '../../../class/messages/server-messages.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { lang } from '../../i18n/page-language.ts';
 import { siteAddress } from '../../site-url.ts';
-import { Button, TextToCopy } from '../shared-views.tsx';
+import { TextToCopy } from '../shared-views.tsx';
 import { Restore } from './backup-views.tsx';
 import { owning, titleOf } from './owning.ts';
 import { Platforms } from './platforms-view.tsx';
@@ -22,11 +23,9 @@ export function ClassesTab(): VNode {
       <div class="teach-main">
         <section class="teach-card">
           <div class="class-actions">
-            <Button
-              label={texts.platforms}
-              isPressed={shown === 'platforms'}
-              onClick={() => show('platforms')}
-            />
+            <Button aria-pressed={shown === 'platforms'} onClick={() => show('platforms')}>
+              {texts.platforms}
+            </Button>
           </div>
           <div class="teach-scroll">
             <ClassTable onEdit={show} />
@@ -90,8 +89,8 @@ function ClassTable({ onEdit }: { onEdit(classNumber: number): void }): VNode {
             </th>
             <td>{each.learnerCount}</td>
             <td>
-              <Button label={texts.openClass} onClick={() => teaching.openClass(each.room)} />{' '}
-              <Button label={texts.edit} onClick={() => onEdit(each.room)} />
+              <Button onClick={() => teaching.openClass(each.room)}>{texts.openClass}</Button>{' '}
+              <Button onClick={() => onEdit(each.room)}>{texts.edit}</Button>
             </td>
           </tr>
         ))}

@@ -6,10 +6,11 @@ import type { ClassLesson } from '../../../class/grades/current-steps.ts';
 import { isOpen } from '../../../class/grades/grade-words.ts';
 import { type GradeRows, gradebook, pointRows } from '../../../class/grades/gradebook.ts';
 import { canvasGradebook, moodleGradebook } from '../../../class/grades/platform-gradebooks.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { download } from '../../islands/download.ts';
 import { lessons, titleOfStep } from '../lesson-index.ts';
-import { Button, sortableTime } from '../shared-views.tsx';
+import { sortableTime } from '../shared-views.tsx';
 import { downloadSheet } from './download-sheet.ts';
 import { Corrections, GradeTable, gradeDetails, HardestSteps } from './grade-table.tsx';
 import { Search } from './selection.tsx';
@@ -49,10 +50,11 @@ export function GradesTab({ view }: ViewProps): VNode {
             {byAssignment && <Search />}
             {0 < assignments.length && (
               <Button
-                label={texts.byLesson}
-                isPressed={isByLesson.value}
+                aria-pressed={isByLesson.value}
                 onClick={() => (isByLesson.value = !isByLesson.value)}
-              />
+              >
+                {texts.byLesson}
+              </Button>
             )}
           </div>
           {byAssignment ? (
@@ -100,32 +102,28 @@ function Downloads({
     <>
       <h2>{texts.downloads}</h2>
       <div class="class-actions">
-        <Button
-          kind="primary"
-          label={texts.gradebookAsXlsx}
-          onClick={() => downloadSheet('gradebook', 'xlsx', rows())}
-        />
-        <Button
-          label={texts.gradebookAsCsv}
-          onClick={() => downloadSheet('gradebook', 'csv', rows())}
-        />
+        <Button class="primary" onClick={() => downloadSheet('gradebook', 'xlsx', rows())}>
+          {texts.gradebookAsXlsx}
+        </Button>
+        <Button onClick={() => downloadSheet('gradebook', 'csv', rows())}>
+          {texts.gradebookAsCsv}
+        </Button>
         {0 < assignments.length && (
           <>
             <Button
-              label={texts.forCanvas}
               onClick={() => downloadSheet('canvas', 'csv', canvasGradebook(learners, assignments))}
-            />
-            <Button label={texts.forMoodle} onClick={forMoodle} />
+            >
+              {texts.forCanvas}
+            </Button>
+            <Button onClick={forMoodle}>{texts.forMoodle}</Button>
           </>
         )}
-        <Button
-          label={texts.resultsAsCsv}
-          onClick={() => download('class.csv', toCsv(results()))}
-        />
-        <Button
-          label={texts.resultsAsJson}
-          onClick={() => download('class.json', JSON.stringify(results(), null, 2))}
-        />
+        <Button onClick={() => download('class.csv', toCsv(results()))}>
+          {texts.resultsAsCsv}
+        </Button>
+        <Button onClick={() => download('class.json', JSON.stringify(results(), null, 2))}>
+          {texts.resultsAsJson}
+        </Button>
       </div>
     </>
   );

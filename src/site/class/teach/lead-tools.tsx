@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { ClassLesson } from '../../../class/grades/current-steps.ts';
 import type { InstructorMessage, Lead } from '../../../class/messages/client-messages.ts';
 import type { LearnerView } from '../../../class/messages/server-messages.ts';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { PollResults } from '../board.tsx';
 import { lessons } from '../lesson-index.ts';
@@ -162,7 +163,7 @@ function TimerForm({ view }: ViewProps): VNode {
 }
 
 function LeadForm({ view, lesson: shown }: Omit<ToolProps, 'tool'>): VNode {
-  const [stepKey, setPlace] = useState(`${shown?.id}#${shown?.steps[0]?.id}`);
+  const [stepKey, setStepKey] = useState(`${shown?.id}#${shown?.steps[0]?.id}`);
   const [lesson = '', step = null] = stepKey.split('#');
   return (
     <RequestForm
@@ -181,7 +182,7 @@ function LeadForm({ view, lesson: shown }: Omit<ToolProps, 'tool'>): VNode {
         <select
           name="step"
           value={stepKey}
-          onInput={(event) => setPlace(event.currentTarget.value)}
+          onInput={(event) => setStepKey(event.currentTarget.value)}
         >
           {lessons.map(({ id, title, steps }) => (
             <optgroup key={id} label={title}>
@@ -196,11 +197,14 @@ function LeadForm({ view, lesson: shown }: Omit<ToolProps, 'tool'>): VNode {
       </label>
       <label>
         {texts.mode}
-        <select name="mode">
-          <option value="suggest">{texts.suggest}</option>
-          <option value="follow">{texts.follow}</option>
-          <option value="lock">{texts.keep}</option>
-        </select>
+        <Select
+          name="mode"
+          options={[
+            ['suggest', texts.suggest],
+            ['follow', texts.follow],
+            ['lock', texts.keep],
+          ]}
+        />
       </label>
     </RequestForm>
   );

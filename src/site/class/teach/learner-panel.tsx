@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
 import type { LearnerView } from '../../../class/messages/server-messages.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { stepTitle } from '../lesson-index.ts';
-import { Button, ScreenView } from '../shared-views.tsx';
+import { ScreenView } from '../shared-views.tsx';
 import { HintForm } from './lead-tools.tsx';
 import { helpQueue } from './needs.ts';
 import { Action, RequestForm } from './requests.tsx';
@@ -53,11 +54,9 @@ export function LearnerPanel({ view, learner }: LearnerProps): VNode {
       <WatchedScreen view={view} learner={learner} />
       <HintForm learner={id} recipients={[learner]} />
       {next !== learner && (
-        <Button
-          kind="quiet"
-          label={texts.nextLearner}
-          onClick={() => (selection.value = { learner: next.id })}
-        />
+        <Button class="quiet" onClick={() => (selection.value = { learner: next.id })}>
+          {texts.nextLearner}
+        </Button>
       )}
     </SidePanel>
   );
@@ -94,7 +93,7 @@ function WatchedScreen({ view, learner }: LearnerProps): VNode {
           label={isShown ? texts.endShow : texts.showToClass}
           message={{ type: 'show', learner: isShown ? null : id }}
         />
-        <Button label={texts.stopWatching} onClick={stop} />
+        <Button onClick={stop}>{texts.stopWatching}</Button>
       </p>
       <ScreenView screen={screen} texts={texts} onKeys={isKeyboardShared ? type : undefined} />
     </section>

@@ -2,9 +2,10 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { commonLesson, progressIn } from '../../../class/core/class-progress.ts';
 import type { ClassLesson } from '../../../class/grades/current-steps.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { lessons, stepTitle } from '../lesson-index.ts';
-import { Button } from '../shared-views.tsx';
 import { LeadTool } from './lead-tools.tsx';
 import { LearnerGrid } from './learner-grid.tsx';
 import { LearnerPanel } from './learner-panel.tsx';
@@ -43,26 +44,24 @@ export function LiveTab({ view }: ViewProps): VNode {
     <>
       <div class="teach-main">
         <div class="class-actions">
-          <select
+          <Select
             class="teach-lesson"
             aria-label={texts.lesson}
+            options={[
+              ['', fill(texts.commonLesson, { title: common?.title })],
+              ...lessons.map(({ id, title }) => [id, title] as const),
+            ]}
             value={chosen}
-            onChange={(event) => choose(event.currentTarget.value)}
-          >
-            <option value="">{fill(texts.commonLesson, { title: common?.title })}</option>
-            {lessons.map(({ id, title }) => (
-              <option key={id} value={id}>
-                {title}
-              </option>
-            ))}
-          </select>
+            onChange={choose}
+          />
           {(Object.keys(tools) as Tool[]).map((each) => (
             <Button
               key={each}
-              label={tools[each]}
-              isPressed={tool === each}
+              aria-pressed={tool === each}
               onClick={() => (selection.value = { tool: each })}
-            />
+            >
+              {tools[each]}
+            </Button>
           ))}
         </div>
         <HelpCards view={view} />
@@ -119,18 +118,18 @@ function LearnerList({ view, lesson }: ViewProps & { readonly lesson: ClassLesso
         {(Object.keys(groups) as (typeof group)[]).map((each) => (
           <Button
             key={each}
-            kind="quiet"
-            label={`${texts[each]} ${groups[each].length}`}
-            isPressed={group === each}
+            class="quiet"
+            aria-pressed={group === each}
             onClick={() => setGroup(each)}
-          />
+          >{`${texts[each]} ${groups[each].length}`}</Button>
         ))}
         <Button
-          kind="quiet"
-          label={texts.hideNames}
-          isPressed={areNamesHidden.value}
+          class="quiet"
+          aria-pressed={areNamesHidden.value}
           onClick={() => (areNamesHidden.value = !areNamesHidden.value)}
-        />
+        >
+          {texts.hideNames}
+        </Button>
       </div>
       <div class="teach-scroll">
         <LearnerGrid view={view} lesson={lesson} shown={shown} />

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import type { Fields } from '../shared-views.tsx';
@@ -31,14 +32,11 @@ export function MoveLearner({
     <RequestForm label={texts.move} read={read}>
       <label>
         {texts.moveTarget}
-        <select name="room" required>
-          <option value="">–</option>
-          {owning.others.map((each) => (
-            <option key={each.room} value={each.room}>
-              {titleOf(each)}
-            </option>
-          ))}
-        </select>
+        <Select
+          name="room"
+          required
+          options={[['', '–'], ...owning.others.map((each) => [each.room, titleOf(each)] as const)]}
+        />
       </label>
     </RequestForm>
   );

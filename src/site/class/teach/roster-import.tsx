@@ -5,6 +5,7 @@ import type { Layout } from '../../../class/roster/layout.ts';
 import { type RosterChoice, readRoster } from '../../../class/roster/read-roster.ts';
 import { RosterError } from '../../../class/roster/roster-error.ts';
 import type { Sheet } from '../../../class/roster/sheets.ts';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { Enrolment } from './roster-enrolment.tsx';
 import type { ViewProps } from './teaching.ts';
@@ -186,14 +187,11 @@ function Choice({ label, options, value = -1, onChoice }: ChoiceProps): VNode {
   return (
     <label>
       {label}
-      <select value={value} onChange={(event) => onChoice(Number(event.currentTarget.value))}>
-        <option value={-1}>–</option>
-        {options.map((option, at) => (
-          <option key={at} value={at}>
-            {at + 1}: {option}
-          </option>
-        ))}
-      </select>
+      <Select
+        options={[[-1, '–'], ...options.map((option, at) => [at, `${at + 1}: ${option}`] as const)]}
+        value={value}
+        onChange={(at) => onChoice(Number(at))}
+      />
     </label>
   );
 }

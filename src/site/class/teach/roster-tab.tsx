@@ -1,10 +1,11 @@
 import type { VNode } from 'preact';
 import type { ClassOverview, LearnerView } from '../../../class/messages/server-messages.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { siteAddress } from '../../site-url.ts';
-import { Button, type Fields } from '../shared-views.tsx';
+import type { Fields } from '../shared-views.tsx';
 import { downloadSheet } from './download-sheet.ts';
 import type { LearnerProps } from './learner-panel.tsx';
 import { MoveLearner } from './move-learner.tsx';
@@ -25,16 +26,17 @@ export function RosterTab({ view }: ViewProps): VNode {
         <section class="teach-card">
           <div class="class-actions">
             <Search />
-            <Button label={texts.printCodes} onClick={() => print()} />
+            <Button onClick={() => print()}>{texts.printCodes}</Button>
             <Button
-              label={texts.codesAsXlsx}
               onClick={() =>
                 downloadSheet('personal-codes', 'xlsx', [
                   [texts.number, texts.name, texts.personalCode],
                   ...shown.map((each) => [each.number, each.name, each.personalCode]),
                 ])
               }
-            />
+            >
+              {texts.codesAsXlsx}
+            </Button>
             {0 < view.waiting.length && (
               <Action
                 label={texts.admitAll}
@@ -127,7 +129,7 @@ function People({ view: { learners, waiting, room } }: ViewProps): VNode {
             each,
             each.isOnline ? texts.online : texts.offline,
             mayChange && (
-              <Button label={texts.edit} onClick={() => (selection.value = { learner: each.id })} />
+              <Button onClick={() => (selection.value = { learner: each.id })}>{texts.edit}</Button>
             ),
           ),
         )}

@@ -3,8 +3,8 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { LearnerView } from '../../../class/messages/server-messages.ts';
 import { nameKey } from '../../../class/people/display-name.ts';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
-import { Button } from '../shared-views.tsx';
 import { teaching } from './teaching.ts';
 import { texts } from './texts.ts';
 
@@ -87,7 +87,9 @@ export function SidePanel({
       <header>
         <h2>{title}</h2>
         {tools}
-        <Button kind="quiet" label={texts.close} onClick={onClose} />
+        <Button class="quiet" onClick={onClose}>
+          {texts.close}
+        </Button>
       </header>
       {children}
     </aside>

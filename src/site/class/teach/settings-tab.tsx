@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { InstructorMessage } from '../../../class/messages/client-messages.ts';
 import { classSizeMax } from '../../../class/work/work-limits.ts';
+import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { siteAddress } from '../../site-url.ts';
@@ -95,11 +96,12 @@ function TimeZone({ name }: { readonly name: string }): VNode {
     >
       <label>
         {texts.timeZoneUse}
-        <select name="zone">
-          {[...new Set([name, 'UTC', ...Intl.supportedValuesOf('timeZone')])].map((each) => (
-            <option key={each}>{each}</option>
-          ))}
-        </select>
+        <Select
+          name="zone"
+          options={[...new Set([name, 'UTC', ...Intl.supportedValuesOf('timeZone')])].map(
+            (each) => [each, each],
+          )}
+        />
       </label>
     </RequestForm>
   );

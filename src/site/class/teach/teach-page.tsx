@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
+import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { ManualLink } from '../../manual/manual-link.tsx';
 import { siteAddress, siteUrl } from '../../site-url.ts';
 import { Countdown } from '../board.tsx';
 import { part } from '../page-part.ts';
-import { Button } from '../shared-views.tsx';
 import { AssignmentsTab } from './assignments/assignments-tab.tsx';
 import { ClassesTab } from './classes-tab.tsx';
 import { ClusterTab } from './cluster-tab.tsx';
@@ -122,7 +122,7 @@ function TeachPage(): VNode {
       {(trouble.value || notice.value) && (
         <p class="teach-notice" role="alert">
           {trouble.value || notice.value}{' '}
-          {!trouble.value && <Button label={texts.close} onClick={() => (notice.value = '')} />}
+          {!trouble.value && <Button onClick={() => (notice.value = '')}>{texts.close}</Button>}
         </p>
       )}
     </>

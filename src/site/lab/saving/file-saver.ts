@@ -1,4 +1,5 @@
 import { FileError } from '../../../base/file-system.ts';
+import { TaskQueue } from '../../../base/task-queue.ts';
 import {
   type SavedFiles,
   savedFileBytesMax,
@@ -47,7 +48,7 @@ export class FileSaver {
   readonly #reported = new Set<string>();
   #slot: string;
   #isStarted = false;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #queue = new TaskQueue();
 
   constructor(sandbox: Sandbox, lesson: LessonVersion, slot: string) {
     this.#sandbox = sandbox;
@@ -74,7 +75,7 @@ export class FileSaver {
       // The log is cleared with the next flush.
       if (!(await this.#write(key, text))) setAside(this.#lesson.id, fileId, text);
     });
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       await Promise.all(replays);
       await this.#copyChanges();
     });
@@ -82,24 +83,24 @@ export class FileSaver {
 
   /** Copies the latest changes now. */
   flush(): Promise<void> {
-    return this.#inTurn(() => this.#copyChanges());
+    return this.#queue.run(() => this.#copyChanges());
   }
 
   /** Continues for machines that are now saved in a new slot. What it could not copy meanwhile, it copies now. */
   moveTo(slot: string): Promise<void> {
     this.#slot = slot;
-    return this.#inTurn(() => this.#copy([...this.#edited]));
+    return this.#queue.run(() => this.#copy([...this.#edited]));
   }
 
   /** Stops watching, and stores the latest changes. */
   async close(): Promise<void> {
     for (const stop of this.#stops) stop();
-    await this.#inTurn(() => this.#copy([...this.#timers.keys()]));
+    await this.#queue.run(() => this.#copy([...this.#timers.keys()]));
   }
 
   /** Returns the edited files with the text that the machines have, whatever another tab has stored. */
   files(): Promise<SavedFiles> {
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       const keys = [
         ...Object.keys(listOf((await readProgress(this.#lesson)).files)),
         ...this.#edited,
@@ -111,12 +112,6 @@ export class FileSaver {
       }
       return filesOf(texts);
     });
-  }
-
-  #inTurn<T>(task: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(task);
-    this.#queue = done.catch(() => undefined);
-    return done;
   }
 
   /** What the lesson's setup has written is not the learner's work, so it only enters the hashes. */
@@ -149,9 +144,9 @@ export class FileSaver {
     clearTimeout(this.#timers.get(key));
     // After a failure, the next flush finds the file by its hash.
     const copy = () =>
-      this.#inTurn(() => this.#copy([...this.#timers.keys()].filter((each) => each === key))).catch(
-        () => undefined,
-      );
+      this.#queue
+        .run(() => this.#copy([...this.#timers.keys()].filter((each) => each === key)))
+        .catch(() => undefined);
     this.#timers.set(key, setTimeout(copy, settleMs));
   }
 

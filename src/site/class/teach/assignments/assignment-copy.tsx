@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Assignment } from '../../../../class/work/work-schemas.ts';
+import { Select } from '../../../../ui/controls/select.tsx';
 import type { Fields } from '../../shared-views.tsx';
 import { explain } from '../causes.ts';
 import { owning, titleOf } from '../owning.ts';
@@ -22,13 +23,7 @@ export function AssignmentCopy({ assignment }: { readonly assignment: Assignment
     <RequestForm label={texts.copy} done={texts.copied} read={read}>
       <label>
         {texts.copyTarget}
-        <select name="room">
-          {others.map((each) => (
-            <option key={each.room} value={each.room}>
-              {titleOf(each)}
-            </option>
-          ))}
-        </select>
+        <Select name="room" options={others.map((each) => [each.room, titleOf(each)])} />
       </label>
       <small>{texts.copyUse}</small>
     </RequestForm>

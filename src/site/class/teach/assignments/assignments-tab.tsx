@@ -11,9 +11,11 @@ import {
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
 import type { Assignment } from '../../../../class/work/work-schemas.ts';
 import { checksumOf } from '../../../../course/model/checksum.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
+import { Select } from '../../../../ui/controls/select.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import { siteAddress } from '../../../site-url.ts';
-import { Button, shortTimeText, TextToCopy, timeText } from '../../shared-views.tsx';
+import { shortTimeText, TextToCopy, timeText } from '../../shared-views.tsx';
 import { Action } from '../requests.tsx';
 import { LearnerHeader, Search, SidePanel, searched, selection } from '../selection.tsx';
 import { teaching, type ViewProps } from '../teaching.ts';
@@ -78,17 +80,15 @@ export function AssignmentsTab({ view }: ViewProps): VNode {
               <small>{texts.marksAreHidden}</small>
             ))}
           {assignment && mayEdit && (
-            <Button label={texts.edit} onClick={() => (selection.value = { form: 'edit' })} />
+            <Button onClick={() => (selection.value = { form: 'edit' })}>{texts.edit}</Button>
           )}
           {assignment && teaching.isOwner && (
-            <Button label={texts.copyTo} onClick={() => (selection.value = { form: 'copy' })} />
+            <Button onClick={() => (selection.value = { form: 'copy' })}>{texts.copyTo}</Button>
           )}
           {mayEdit && (
-            <Button
-              kind="primary"
-              label={texts.newAssignment}
-              onClick={() => (selection.value = { form: 'new' })}
-            />
+            <Button class="primary" onClick={() => (selection.value = { form: 'new' })}>
+              {texts.newAssignment}
+            </Button>
           )}
         </div>
         {assignment && <Terms assignment={assignment} />}
@@ -107,18 +107,16 @@ function Choice({ view: { room, nowMs }, assignment }: AssignmentProps): VNode {
   const stateOf = ({ isDraft, opensAtMs = 0 }: Assignment) =>
     isDraft ? texts.draft : fill(texts.opens, { time: shortTimeText(opensAtMs) });
   return (
-    <select
+    <Select
       class="teach-lesson"
       aria-label={texts.assignmentsTab}
+      options={room.assignments.map((each) => [
+        each.id,
+        isOpen(each, nowMs) ? each.title : `${each.title} (${stateOf(each)})`,
+      ])}
       value={assignment.id}
-      onChange={(event) => (chosen.value = event.currentTarget.value)}
-    >
-      {room.assignments.map((each) => (
-        <option key={each.id} value={each.id}>
-          {isOpen(each, nowMs) ? each.title : `${each.title} (${stateOf(each)})`}
-        </option>
-      ))}
-    </select>
+      onChange={(id) => (chosen.value = id)}
+    />
   );
 }
 
@@ -200,10 +198,11 @@ function Tools({ view, assignment }: AssignmentProps): VNode {
     <div class="class-actions teach-tools">
       <Search />
       <Button
-        label={fill(texts.toGrade, { count: grades.filter(needsGrade).length })}
-        isPressed={showsOnlyUngraded.value}
+        aria-pressed={showsOnlyUngraded.value}
         onClick={() => (showsOnlyUngraded.value = !showsOnlyUngraded.value)}
-      />
+      >
+        {fill(texts.toGrade, { count: grades.filter(needsGrade).length })}
+      </Button>
       <Action
         label={texts.downloadHandIns}
         disabled={isNone}

@@ -4,11 +4,12 @@ import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
 import type { Grade } from '../../../../class/grades/grade.ts';
 import { commentLengthMax } from '../../../../class/work/work-limits.ts';
 import type { Mark, Marker } from '../../../../class/work/work-schemas.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import { ask } from '../../../frame/ask.ts';
 import { storageName } from '../../../site-url.ts';
 import { readItem, storeItem } from '../../../work/stored-item.ts';
-import { Button, shortTimeText } from '../../shared-views.tsx';
+import { shortTimeText } from '../../shared-views.tsx';
 import { explain } from '../causes.ts';
 import { Action, RequestForm } from '../requests.tsx';
 import { teaching } from '../teaching.ts';
@@ -124,8 +125,8 @@ function NewerMark({
       <p data-trouble="true">{texts.newerMark}</p>
       <MarkView {...mark} />
       <p class="class-actions">
-        <Button label={texts.takeNewerMark} onClick={onTake} />
-        <Button label={texts.keepOwnMark} onClick={onKeep} />
+        <Button onClick={onTake}>{texts.takeNewerMark}</Button>
+        <Button onClick={onKeep}>{texts.keepOwnMark}</Button>
       </p>
     </div>
   );

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
 import type { HomeworkFile } from '../../../../class/work/homework-file.ts';
 import type { Assignment } from '../../../../class/work/work-schemas.ts';
+import { Select } from '../../../../ui/controls/select.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import { FileField, timeText } from '../../shared-views.tsx';
 import { lessonsOf } from '../../work/collect-work.ts';
@@ -147,20 +148,17 @@ function EntryView({
       {file && (
         <label>
           {`${file.number} ${file.name} · ${timeText(file.savedAtMs)}`}
-          <select
+          <Select
+            options={[
+              ['', texts.skipFile],
+              ...view.learners.map(
+                ({ id, number, name }) => [id, `${number ?? ''} ${name}`.trim()] as const,
+              ),
+            ]}
             value={entry.learner}
             disabled={isDone}
-            onChange={(event) =>
-              onChange({ ...entry, learner: event.currentTarget.value, replaces: null, news: '' })
-            }
-          >
-            <option value="">{texts.skipFile}</option>
-            {view.learners.map(({ id, number, name }) => (
-              <option key={id} value={id}>
-                {number} {name}
-              </option>
-            ))}
-          </select>
+            onChange={(learner) => onChange({ ...entry, learner, replaces: null, news: '' })}
+          />
         </label>
       )}
       {old && !isDone && (

@@ -5,12 +5,13 @@ import type { Grade } from '../../../../class/grades/grade.ts';
 import { failuresOf } from '../../../../class/grades/grade-words.ts';
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
 import type { Mark } from '../../../../class/work/work-schemas.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
 import { Select } from '../../../../ui/controls/select.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import { lang } from '../../../i18n/page-language.ts';
 import { GradeAccount } from '../../grade-account.tsx';
 import { titleOfStep } from '../../lesson-index.ts';
-import { Button, type Fields, shortTimeText, timeText } from '../../shared-views.tsx';
+import { type Fields, shortTimeText, timeText } from '../../shared-views.tsx';
 import { Action, RequestForm } from '../requests.tsx';
 import { SidePanel } from '../selection.tsx';
 import { teaching } from '../teaching.ts';
@@ -35,8 +36,12 @@ export function SubmissionPanel({
   const shown = versions.find(({ id }) => id === (picked ?? chosenHandIn ?? handIn?.id));
   const tools = (
     <span class="teach-turn" title={texts.markingKeys}>
-      <Button label={texts.previousLearner} disabled={!previous} onClick={() => previous?.()} />
-      <Button label={texts.nextToMark} disabled={!next} onClick={() => next?.()} />
+      <Button disabled={!previous} onClick={() => previous?.()}>
+        {texts.previousLearner}
+      </Button>
+      <Button disabled={!next} onClick={() => next?.()}>
+        {texts.nextToMark}
+      </Button>
     </span>
   );
   return (

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { LearnerView } from '../../../../class/messages/server-messages.ts';
 import type { Assignment } from '../../../../class/work/work-schemas.ts';
 import { textsOn } from '../../../../course/model/lesson-files.ts';
+import { Select } from '../../../../ui/controls/select.tsx';
 import { listOf, placeOf } from '../../../work/file-list.ts';
 import { texts } from '../texts.ts';
 import { fetchLesson, fetchSubmission } from './submissions.ts';
@@ -55,17 +56,12 @@ export function SubmissionView({
   if (file === undefined) return <p>{texts.noFiles}</p>;
   return (
     <>
-      <select
+      <Select
         aria-label={texts.file}
+        options={files.map(({ name }, index) => [index, name])}
         value={at}
-        onChange={(event) => choose(Number(event.currentTarget.value))}
-      >
-        {files.map(({ name }, index) => (
-          <option key={name} value={index}>
-            {name}
-          </option>
-        ))}
-      </select>
+        onChange={(index) => choose(Number(index))}
+      />
       <SideBySide file={file} />
     </>
   );
