@@ -90,7 +90,7 @@ async function loadIndex(): Promise<SearchIndex> {
   const url = siteUrl(`${lang}/search.json`);
   // Plain http has no service worker. Without a network, the browser's cache has the copy that the page fetched ahead.
   const response = await fetch(url).catch(() => fetch(url, { cache: 'force-cache' }));
-  loaded = new SearchIndex(await response.json());
+  loaded = new SearchIndex(await response.json(), location.pathname.startsWith(siteUrl('manual/')));
   return loaded;
 }
 

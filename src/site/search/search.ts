@@ -30,10 +30,13 @@ const fillers = new Set(
  */
 export class SearchIndex {
   readonly #entries;
+  readonly #weights: Readonly<Record<SearchEntry['kind'], number>>;
   /** For each name of a glossary term, all names of that term. */
   readonly #synonyms = new Map<string, readonly string[]>();
 
-  constructor(entries: readonly SearchEntry[]) {
+  /** With `isInManual`, the manual's pages come before the lessons. */
+  constructor(entries: readonly SearchEntry[], isInManual = false) {
+    this.#weights = isInManual ? { ...weights, manual: weights.term } : weights;
     this.#entries = entries.map((entry) => ({
       entry,
       title: fold(entry.title),
@@ -82,7 +85,7 @@ export class SearchIndex {
         const total = points.reduce((sum, each) => sum + Math.max(...each), 0);
         // An option that is typed in full, with its dashes, counts like a command.
         const kind = entry.kind === 'option' && words.includes(title) ? 'command' : entry.kind;
-        return { entry, text, score: (isName ? 100 : total) * weights[kind] };
+        return { entry, text, score: (isName ? 100 : total) * this.#weights[kind] };
       })
       .sort((a, b) => b.score - a.score)
       .slice(0, hitsMax)
@@ -124,7 +127,10 @@ function wordsOf(typed: string): readonly string[] {
 }
 
 function pointsOf(word: string, title: string, text: string): number {
-  const inTitle = title.includes(word) ? 6 + (6 * word.length) / title.length : 0;
+  const at = title.indexOf(word);
+  // `reset` is in `preset` only by accident.
+  const isInsideWord = /[a-z]{2}/.test(`${title[at - 1] ?? ''}${word[0]}`);
+  const inTitle = at === -1 || isInsideWord ? 0 : 6 + (6 * word.length) / title.length;
   return inTitle + Math.log2(text.split(word).length);
 }
 
