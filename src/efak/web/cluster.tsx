@@ -135,9 +135,9 @@ function View({ alias, view, name, tab, snapshot, trend, isConnected }: ViewProp
 }
 
 /** The view would say that the cluster has no topics and no groups, so only the cause is shown. */
-function isUnread({ state, refusal }: ClusterSnapshot, view: string): boolean {
+function isUnread({ state, answeredAtMs }: ClusterSnapshot, view: string): boolean {
   if (state === 'unconfigured') return true;
-  return state === 'connecting' && refusal !== undefined && view !== 'alerts';
+  return answeredAtMs === undefined && view !== 'alerts';
 }
 
 /** Adds a snapshot to the trend, unless the server's trend already contains it. */

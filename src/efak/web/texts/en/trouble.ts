@@ -128,5 +128,5 @@ export const troubleEn = {
   'trend-steady': 'steady',
   'trend-shrinking': 'shrinking',
   'trend-growing': 'growing',
-  'trend-still': 'no commits',
+  'trend-still': 'no new commits',
 };

@@ -123,5 +123,5 @@ export const troubleZh: typeof troubleEn = {
   'trend-steady': '持平',
   'trend-shrinking': '减少中',
   'trend-growing': '增长中',
-  'trend-still': '没有提交',
+  'trend-still': '没有新的提交',
 };
