@@ -74,6 +74,18 @@ describe('Run', () => {
     await untilScreen(page, folder);
   });
 
+  test('can wait for a performance test to end', async () => {
+    const { page } = opened;
+    await type(page, 'cd\nclear\nread line; : a-perf-test\n');
+    await untilRunning(page, 'read line; : a-perf-test');
+    await run().click();
+    await command().getByRole('button', { name: 'Run when it has ended' }).click();
+    await command().locator('[data-state="waiting"]').waitFor();
+    expect(await screen(page)).toMatch(/perf-test$/);
+    await type(page, 'done\n');
+    await untilScreen(page, folder);
+  });
+
   test('works in a terminal whose shell has ended', async () => {
     const { page } = opened;
     await type(page, 'exit\n');

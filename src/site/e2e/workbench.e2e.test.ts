@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
+import { answer } from '../../testing/browser/questions.ts';
 
 const lesson = '/zh/00-start/01-first-message/';
 const viewport = { width: 1366, height: 650 };
@@ -42,6 +43,34 @@ test('a record is seen in the producer, the topic and the consumer together', as
     for (const each of pane.getAnimations({ subtree: true })) each.finish();
   });
   expect(await problemsOf(page)).toEqual([]);
+  await context.close();
+});
+
+test('rereading a passed step leaves the panes alone, and a reset returns to the first step', async () => {
+  const { page, context } = await openAtStep('read');
+  await page.evaluate('lab.catchUp("read")');
+  await page.getByTitle('关闭 演示').click({ scroll: 'none' });
+  await page.locator('#read [data-action="run"]').first().click();
+  await page.locator('#read [data-state="running"]').waitFor();
+  await page.locator('#broker lesson-step[data-passed]').waitFor();
+
+  await page.clock.install();
+  await page.locator('#broker').evaluate((step) => step.scrollIntoView({ behavior: 'instant' }));
+  await page.locator('#broker lesson-step[data-current]').waitFor();
+  await page.clock.runFor(1000);
+  expect(await inView(page)).toHaveLength(3);
+  await page.locator('[data-step-link="broker"]').click();
+  await expect.poll(() => inView(page)).toEqual(['worker1']);
+
+  await page.locator('[data-step-link="read"]').click();
+  await expect.poll(() => inView(page)).toHaveLength(3);
+  await page.getByRole('button', { name: '选项' }).click({ scroll: 'none' });
+  await page.getByRole('button', { name: '重置实验' }).click({ scroll: 'none' });
+  await answer(page);
+  await page.getByText('实验已恢复到本课开始时的样子。').waitFor();
+  await page.locator('#broker lesson-step[data-current]').waitFor();
+  await expect.poll(() => inView(page)).toEqual(['worker1']);
+  expect(await page.locator('lab-command .run-badge').count()).toBe(0);
   await context.close();
 });
 

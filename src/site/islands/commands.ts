@@ -1,6 +1,6 @@
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
-import { labWanted } from './page-signals.ts';
+import { labReset, labWanted } from './page-signals.ts';
 import { runCommand } from './run-command.ts';
 
 /** Commands, files and web pages in the text: a click runs or opens them. */
@@ -12,6 +12,12 @@ export function connectCommands(lab: LabHandle, context: LessonContext): void {
       void runCommand({ lab, context, command, takesFocus });
     });
   }
+  labReset.listen(() => {
+    for (const place of document.querySelectorAll(
+      'lab-command :is([data-run-state], [data-result])',
+    ))
+      place.replaceChildren();
+  });
   for (const file of document.querySelectorAll<HTMLElement>('lab-file')) {
     file.querySelector('button')?.addEventListener('click', () => {
       const { machine = '', path = '' } = file.dataset;

@@ -43,6 +43,8 @@ export interface Deletion {
 export const labStarting = new PageSignal('lab:starting');
 /** The machines run. Sent again after each reset. */
 export const labBooted = new PageSignal<Sandbox>('lab:booted');
+/** The learner has started the lesson again. */
+export const labReset = new PageSignal('lab:reset');
 export const labStarted = new PageSignal('lab:started');
 /** With the reason. */
 export const labFailed = new PageSignal<string>('lab:failed');

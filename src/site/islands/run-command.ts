@@ -18,6 +18,9 @@ interface CommandRun {
   readonly takesFocus: boolean;
 }
 
+/** What the learner chooses when the terminal is busy. */
+type Wish = 'interrupt' | 'elsewhere' | 'wait';
+
 /** The most lines of output that a phone shows in the text. */
 const linesMax = 12;
 /** Shorter commands get no Stop button, so that a double click cannot hit it. */
@@ -32,7 +35,7 @@ const startsDaemon = /^(?!.*\bssh\b).*kafka-server-start\.sh +-daemon [^;&|]*$/s
 const waiting = new Set<HTMLElement>();
 
 /** Runs a command of the text. What the learner has to know or decide stands below it. */
-export async function runCommand(run: CommandRun, wish?: 'interrupt' | 'elsewhere'): Promise<void> {
+export async function runCommand(run: CommandRun, wish?: Wish): Promise<void> {
   const { command, context } = run;
   const { machine = '', ifBusy = 'ask' } = command.dataset;
   const { text } = context;
@@ -143,10 +146,12 @@ function offerOthers(run: CommandRun, running: string): void {
   const { text } = context;
   const { machine = '' } = command.dataset;
   say(command, fill(text.terminalBusy, { machine, running }));
-  const again = (wish: 'interrupt' | 'elsewhere') => () => {
+  const again = (wish: Wish) => () => {
     focusRun(command);
     void runCommand(run, wish);
   };
+  // A second test at the same time would spoil both measurements.
+  if (running.includes('-perf-test')) addButton(command, text.runAfterwards, again('wait'));
   addButton(command, text.runElsewhere, again('elsewhere'));
   addButton(command, text.stopAndRun, again('interrupt'));
 }

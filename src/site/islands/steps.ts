@@ -5,7 +5,7 @@ import { readProgress } from '../work/progress-store.ts';
 import { watchCurrentStep } from './current-step.ts';
 import type { LabHandle } from './lab-handle.ts';
 import type { LessonContext } from './lesson-context.ts';
-import { labStarting, ticksReplaced } from './page-signals.ts';
+import { labReset, labStarting, ticksReplaced } from './page-signals.ts';
 
 /** Pins the checklist of the current step and marks passed steps. The checklists' code is loaded when it is needed. */
 export function connectSteps(lab: LabHandle, context: LessonContext): void {
@@ -37,11 +37,12 @@ export function connectSteps(lab: LabHandle, context: LessonContext): void {
     for (const card of cards) card.toggleAttribute('data-current', card.dataset['step'] === step);
   });
   labStarting.listen(() => void load());
+  labReset.listen(() => document.querySelector<HTMLElement>('[data-step-link]')?.click());
   ticksReplaced.listen(() => void showProgress(context));
   void showProgress(context);
 }
 
-/** The menu of Hint, Show me and Retry. A choice, Escape or a click elsewhere closes it. */
+/** The menu of Show me and Retry. A choice, Escape or a click elsewhere closes it. */
 function connectMenu(card: HTMLElement): void {
   const toggle = card.querySelector<HTMLElement>('[data-action="more"]');
   if (toggle === null) return;

@@ -6,7 +6,7 @@ import { readPairing } from '../bridge/stored-pairing.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { workbenchTexts } from '../i18n/workbench-texts.ts';
 import type { LessonContext } from '../islands/lesson-context.ts';
-import { labBooted, ticksReplaced } from '../islands/page-signals.ts';
+import { labBooted, labReset, ticksReplaced } from '../islands/page-signals.ts';
 import { connectKeyboard, panelElement, setStatus, showDiskUse } from './lab-panel.ts';
 import '../styles/workbench.css';
 import { toSolutionCommand } from '../../course/model/solution.ts';
@@ -217,6 +217,7 @@ class LabApp implements RunningLab, StepsLab {
   async reset(): Promise<void> {
     await this.machines.reset();
     ticksReplaced.send();
+    labReset.send();
     this.#notes.show({ text: this.#context.text.resetDone });
   }
 

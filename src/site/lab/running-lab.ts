@@ -61,7 +61,7 @@ export interface TerminalCommand {
   readonly terminal: number;
   readonly command: string;
   /** What to do if a program runs in the terminal. `type` gives it the line as input. */
-  readonly ifBusy: 'ask' | 'interrupt' | 'elsewhere' | 'type';
+  readonly ifBusy: 'ask' | 'interrupt' | 'elsewhere' | 'type' | 'wait';
   /** Whether the keyboard goes to the terminal. */
   readonly takesFocus: boolean;
   /** Lines such as `cd $KAFKA_HOME` that the command relies on. Those that the shell has missed run first. */

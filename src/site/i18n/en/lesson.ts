@@ -56,6 +56,7 @@ export const en = {
   terminalFontSize: 'Font size in terminals',
   runIn: 'Run in {machine}',
   terminalBusy: 'This terminal of {machine} is busy with: {running}',
+  runAfterwards: 'Run when it has ended',
   runElsewhere: 'Run in another terminal',
   stopAndRun: 'Press Ctrl-C there, then run',
   runningIn: 'Running in {machine} …',

@@ -62,6 +62,7 @@ export const zh: LessonTexts = {
   terminalFontSize: '终端字号',
   runIn: '在 {machine} 上运行',
   terminalBusy: '{machine} 的这个终端正在运行：{running}',
+  runAfterwards: '等它结束后运行',
   runElsewhere: '在另一个终端中运行',
   stopAndRun: '先在那里按 Ctrl-C，再运行',
   runningIn: '正在 {machine} 上运行 …',

@@ -5,7 +5,10 @@ import type { UsedByText } from './step-panes.ts';
 /** A reader who scrolls through several steps does not see the panes of each. */
 const settleMs = 350;
 
-/** Knows the step that the reader is at: the one in the middle of the page, or the one that was just clicked. */
+/**
+ * Knows the step that the reader is at: the one in the middle of the page, or the one that was just clicked. Scrolling
+ * back to reread a passed step does not count.
+ */
 export class StepFollower {
   step: string | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -24,10 +27,14 @@ export class StepFollower {
       if (clicked && clicked.section.getBoundingClientRect().top === clicked.top) return;
       clicked = undefined;
       clearTimeout(this.#timer);
+      if (this.#isReread(step)) return;
       this.#timer = setTimeout(() => change(step), this.step === undefined ? 0 : settleMs);
     });
     const onClick = ({ target }: Event) => {
-      const section = target instanceof Element ? target.closest('section.step') : null;
+      if (!(target instanceof Element)) return;
+      const linked = target.closest<HTMLElement>('[data-step-link]')?.dataset['stepLink'];
+      if (linked !== undefined) return change(linked);
+      const section = target.closest('section.step');
       if (section === null) return;
       clicked = { section, top: section.getBoundingClientRect().top };
       change(section.id);
@@ -48,6 +55,12 @@ export class StepFollower {
 
   get page(): string | undefined {
     return this.#all('lab-page')[0]?.dataset['url'];
+  }
+
+  #isReread(step: string): boolean {
+    const [section, current] = [step, this.step ?? ''].map((id) => document.getElementById(id));
+    if (!current || !section?.querySelector('lesson-step[data-passed]')) return false;
+    return section.compareDocumentPosition(current) === Node.DOCUMENT_POSITION_FOLLOWING;
   }
 
   #all(selector: string): readonly HTMLElement[] {

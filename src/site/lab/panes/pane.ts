@@ -1,5 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
+import type { Output } from './plan-heights.ts';
 
 /** A part of the workbench. It lives until it is closed, also while another tab covers it. */
 export interface Pane {
@@ -20,7 +21,7 @@ export interface Pane {
   setSeen?(isSeen: boolean): void;
   focus?(): void;
   /** A terminal's running or last command. */
-  command?(): { readonly line: string; readonly isRunning: boolean };
+  output?(): Output;
   /** Resizing a terminal would clear its selection. */
   hasSelection?(): boolean;
   /** Shows the page at an address. Only the preview has this. */

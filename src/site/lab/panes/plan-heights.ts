@@ -1,15 +1,20 @@
 import { isTerminal, kindOf, type Layout, stacksOf } from './layout.ts';
 
-/** What the learner does with the panes. It decides which of them get the room. */
+/** What the learner does with the panes. */
 export interface Use {
-  /** The pane in use comes first. */
-  readonly recent: readonly string[];
-  /** Terminals in which a command runs. */
-  readonly running: readonly string[];
-  /** Terminals whose last command was a console producer. Its effect shows elsewhere. */
-  readonly producers: readonly string[];
-  /** Terminals in which a console consumer runs. */
-  readonly consumers: readonly string[];
+  /** The pane with the focus comes first, then those that the step discusses. */
+  readonly order: readonly string[];
+  /** By terminal, its last command. A terminal that has printed nothing in this step has no entry. */
+  readonly output: ReadonlyMap<string, Output>;
+  /** By drawing, the height of its content in CSS pixels. */
+  readonly drawn: ReadonlyMap<string, number>;
+}
+
+export interface Output {
+  readonly command: string;
+  readonly isRunning: boolean;
+  /** The rows that an ended command takes, with its output and the next prompt. */
+  readonly rows: number;
 }
 
 /** In CSS pixels. */
@@ -21,133 +26,117 @@ export interface Metrics {
   readonly row: number;
 }
 
+/** The heights of a row of panes below their headers. */
+interface Need {
+  /** What it keeps while others have the room. */
+  readonly least: number;
+  readonly full: number;
+}
+
 export const gap = 6;
-export const unused: Use = { recent: [], running: [], producers: [], consumers: [] };
 
 /** 8 px of padding. dockview's rounding can take another two. */
 const terminalPadding = 11;
-/** Twelve lines. */
-const editorHeight = 222;
-const drawingHeight = 170;
-/** A web page, the timeline, or the performance charts with three runs. */
-const pageHeight = 370;
-const clusterRowHeight = 44;
-const clusterHeight = 230;
+const runningRows = 6;
+const outputRowsMax = 15;
+/** Twenty lines of code, a web page, or the performance charts with three runs. */
+const view: Need = { least: 170, full: 370 };
+/** Its row of buttons, and its cards. */
+const cluster: Need = { least: 44, full: 230 };
 
-/** The rows of the layout, by their index, that should grow to a height. */
-type Claim = readonly [rows: readonly number[], height: number];
-
-interface Roles {
-  /** The terminal whose output the learner reads. */
-  readonly lead: readonly number[];
-  /** The terminal in use, which differs from the lead while it feeds a producer. */
-  readonly inUse: readonly number[];
-  readonly running: readonly number[];
-  readonly terminals: readonly number[];
-  readonly cluster: readonly number[];
-  /** The editor, drawings and other panels. */
-  readonly views: readonly number[];
-}
-
-/** Gives each row of a column its height. The terminal in use grows, and the others shrink to their last lines. */
+/**
+ * Gives each row of a column its height. Every pane first gets the least that keeps it readable. Then each gets what it
+ * needs, in the order of `Use`, until the height is used up.
+ */
 export function withHeights(layout: Layout, use: Use, metrics: Metrics): Layout {
   if (!('parts' in layout) || layout.direction !== 'column') return layout;
-  const rows = layout.parts.map((part) => stacksOf(part).map(({ front }) => front));
-  const roles = rolesOf(rows, use);
-  const heights = rows.map(() => metrics.header);
+  const rows = layout.parts.map((part) => ({
+    part,
+    panes: stacksOf(part).map(({ front }) => front),
+    height: 0,
+  }));
+  const shown = rows.flatMap(({ panes }) => panes);
+  const order = orderOf(shown, use);
+  const ranked = rows.toSorted((a, b) => rankOf(a.panes, order) - rankOf(b.panes, order));
+  const terminals = ranked.filter(({ panes }) => panes.every(isTerminal));
+  const views = ranked.filter(({ panes }) => panes.some(isView));
+  const others = ranked.filter((row) => !terminals.includes(row));
   let free = metrics.height - gap * (rows.length - 1) - metrics.header * rows.length;
-  const grow = (row: number, by: number) => {
-    heights[row] = (heights[row] ?? 0) + by;
-    free -= by;
+  const grow = (row: (typeof rows)[number], to: keyof Need) => {
+    const needs = row.panes.map((pane) => needOf(pane, order, use, metrics)[to]);
+    const missing = Math.max(0, Math.max(...needs) - row.height);
+    // A row that is not in use gets whole lines, and the cluster whole cards.
+    const step = row.panes.every(isTerminal) ? 2 * metrics.row : missing;
+    const takesPart = row === ranked[0] || row.panes.some(isView) || row.panes.some(isDrawing);
+    const part = takesPart ? free : Math.floor(free / step) * step;
+    const given = Math.max(0, missing <= free ? missing : part);
+    row.height += given;
+    free -= given;
   };
-  const claims = claimsOf(rows, roles, use, metrics);
-  for (const [row, height] of claims.flatMap(([all, each]) =>
-    all.map((row) => [row, each] as const),
-  )) {
-    const missing = Math.max(0, metrics.header + height - (heights[row] ?? 0));
-    // A row that is not in use gets all of a claim or nothing, so that it shows whole lines.
-    const takesPart = roles.views.includes(row) || roles.lead.includes(row);
-    if (missing <= free || takesPart) grow(row, Math.min(missing, Math.max(0, free)));
-  }
-  const isClusterOpen = (row: number) => clusterHeight < (heights[row] ?? 0);
-  const takers = [...roles.views, ...roles.cluster.filter(isClusterOpen), ...roles.lead];
-  const share = Math.max(0, free) / takers.length;
-  // A few spare pixels are of more use to a view than to a terminal.
-  for (const row of share < metrics.row ? takers.map(() => takers[0] ?? 0) : takers)
-    grow(row, share);
+  // The cluster's buttons and a terminal's last line are small, so they come before the views.
+  const clusters = others.filter(({ panes }) => panes.join() === 'cluster');
+  for (const row of [...clusters, ...terminals, ...others]) grow(row, 'least');
+  for (const row of ranked) grow(row, 'full');
+  const open = terminals.filter(({ height }) => 0 < height);
+  const takers = [views, open, ranked].find((each) => 0 < each.length) ?? [];
+  const isShared = takers === open && 2 * metrics.row * open.length <= free;
+  for (const row of isShared ? open : takers.slice(0, 1))
+    row.height += Math.max(0, free) / (isShared ? open.length : 1);
   // dockview takes the gaps out of the panes' sizes.
-  const margin = (gap * (rows.length - 1)) / rows.length;
-  const parts = layout.parts.map((part, row) => ({ ...part, share: (heights[row] ?? 0) + margin }));
-  return { ...layout, parts };
+  const frame = metrics.header + (gap * (rows.length - 1)) / rows.length;
+  return { ...layout, parts: rows.map(({ part, height }) => ({ ...part, share: height + frame })) };
 }
 
 /** Returns the height of a terminal's pane below its header. */
 export function heightOfRows(count: number, { row }: Pick<Metrics, 'row'>): number {
-  return Math.ceil(count * row) + terminalPadding;
+  return count === 0 ? 0 : Math.ceil(count * row) + terminalPadding;
 }
 
-function rolesOf(rows: readonly (readonly string[])[], use: Use): Roles {
-  const rowsWith = (panes: readonly string[]) =>
-    panes.map((pane) => rows.findIndex((row) => row.includes(pane))).filter((row) => row !== -1);
-  const all = rows.map((_, row) => row);
-  const terminals = all.filter((row) => rows[row]?.every(isTerminal));
-  const cluster = all.filter((row) => rows[row]?.join() === 'cluster');
-  const byUse = [...new Set([...rowsWith(use.recent), ...all])].filter((row) =>
-    terminals.includes(row),
-  );
-  const among = (panes: readonly string[]) => byUse.filter((row) => rowsWith(panes).includes(row));
-  const inUse = byUse.slice(0, 1);
-  const producers = among(use.producers);
-  const effects = [...among(use.consumers), ...byUse.filter((row) => !producers.includes(row))];
-  const isProducing = inUse.some((row) => producers.includes(row));
-  return {
-    lead: [...(isProducing ? effects : []), ...inUse].slice(0, 1),
-    inUse,
-    running: [...among(use.consumers), ...among(use.running)],
-    terminals: byUse,
-    cluster,
-    views: all.filter((row) => !terminals.includes(row) && !cluster.includes(row)),
-  };
+export function isDrawing(pane: string): boolean {
+  return kindOf(pane) === 'topic';
 }
 
-/** The most urgent claim comes first. */
-function claimsOf(
-  rows: readonly (readonly string[])[],
-  { lead, inUse, running, terminals, cluster, views }: Roles,
-  use: Use,
-  metrics: Metrics,
-): readonly Claim[] {
-  const lines = (count: number) => heightOfRows(count, metrics);
-  const isDrawing = (row: number) => rows[row]?.every((pane) => kindOf(pane) === 'topic');
-  const isPage = (row: number) =>
-    rows[row]?.some((pane) => ['preview', 'performance', 'timeline'].includes(pane));
-  const isClusterInUse = use.recent[0] === 'cluster';
-  const alone = views.length === 0 ? lead : [];
-  return [
-    [cluster, clusterRowHeight],
-    [lead, lines(3)],
-    [inUse, lines(2)],
-    [isClusterInUse ? cluster : [], clusterHeight],
-    [use.recent[0] === 'timeline' ? views : [], pageHeight],
-    [views, drawingHeight / 2],
-    [lead, lines(6)],
-    [views.filter(isDrawing), drawingHeight],
-    [views.filter((row) => !isDrawing(row)), editorHeight],
-    [isClusterInUse ? cluster : [], 1.5 * clusterHeight],
-    [alone, lines(12)],
-    [inUse, lines(3)],
-    [terminals, lines(1)],
-    [terminals, lines(2)],
-    [views.length === 0 && terminals.length < 2 ? cluster : [], clusterHeight],
-    [inUse, lines(6)],
-    [views.filter(isPage), pageHeight],
-    [running, lines(6)],
-    [views, editorHeight + 50],
-    [lead, lines(12)],
-    [alone, lines(20)],
-    [terminals, lines(6)],
-    [cluster, clusterHeight],
-    [views, 2 * editorHeight],
-    [terminals, lines(12)],
-  ];
+function isView(pane: string): boolean {
+  return !isTerminal(pane) && !isDrawing(pane) && pane !== 'cluster';
+}
+
+/** What the learner types into a producer shows where it is consumed, so that terminal comes next. */
+function orderOf(shown: readonly string[], { order, output }: Use): readonly string[] {
+  const [focus = '', ...rest] = [...order.filter((pane) => shown.includes(pane)), ...shown];
+  const running = rest.filter((pane) => output.get(pane)?.isRunning);
+  const consumers = running.filter((pane) => runs('kafka-console-consumer', output.get(pane)));
+  const fed = runs('kafka-console-producer', output.get(focus)) ? [...consumers, ...running] : [];
+  return [...new Set([focus, ...fed.slice(0, 1), ...rest])];
+}
+
+function runs(tool: string, output: Output | undefined): boolean {
+  return output?.command.includes(tool) === true;
+}
+
+function rankOf(panes: readonly string[], order: readonly string[]): number {
+  return Math.min(...panes.map((pane) => order.indexOf(pane)));
+}
+
+function needOf(pane: string, order: readonly string[], use: Use, metrics: Metrics): Need {
+  const hasFocus = pane === order[0];
+  if (pane === 'cluster') return hasFocus ? { ...cluster, full: view.full } : cluster;
+  if (isView(pane)) return view;
+  if (isDrawing(pane)) {
+    const drawn = Math.max(view.least, use.drawn.get(pane) ?? 0);
+    return { least: view.least, full: Math.min(drawn, view.full) };
+  }
+  const isAlone = order.every((each) => isTerminal(each) || each === 'cluster');
+  const { least, full } = rowsOf(use.output.get(pane), hasFocus, isAlone);
+  return { least: heightOfRows(least, metrics), full: heightOfRows(full, metrics) };
+}
+
+/** Returns a terminal's need in rows. With `isAlone`, no editor, page or drawing competes with it. */
+function rowsOf(output: Output | undefined, hasFocus: boolean, isAlone: boolean): Need {
+  const rows = output?.isRunning ? runningRows : Math.min(output?.rows ?? 0, outputRowsMax);
+  if (!hasFocus) {
+    const least = output?.isRunning ? 1 : 2;
+    return output === undefined ? { least: 0, full: 2 } : { least, full: rows };
+  }
+  if (runs('kafka-console-producer', output)) return { least: 3, full: 3 };
+  return { least: 3, full: isAlone ? outputRowsMax : Math.max(rows, runningRows) };
 }

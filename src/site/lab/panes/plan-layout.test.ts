@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readLab, readWords } from '../../lessons/read-lab.ts';
 import { isLayout, isTerminal, kindOf, stacksOf, totalShare } from './layout.ts';
-import { gap, unused, withHeights } from './plan-heights.ts';
+import { gap, withHeights } from './plan-heights.ts';
 import { fitLayout, planLayout } from './plan-layout.ts';
 import { panesOfStep } from './step-panes.ts';
 
@@ -59,9 +59,13 @@ const lessons = readdirSync('lessons', { recursive: true })
   .map((path) => path.slice(0, -'/lab.yaml'.length));
 
 /** Returns each pane's width, and its height below the header. */
-function arranged(shown, use, { width, height } = space) {
+function arranged(shown, { focus, output = {}, drawn = [] }, { width, height } = space) {
   const layout = planLayout({ shown, open: shown }, { width, height });
-  const fitted = withHeights(layout, { ...unused, ...use }, { height, header, row });
+  const fitted = withHeights(
+    layout,
+    { order: [focus, ...shown], output: new Map(Object.entries(output)), drawn: new Map(drawn) },
+    { height, header, row },
+  );
   const count = fitted.direction === 'column' ? fitted.parts.length : 1;
   const margin = (gap * (count - 1)) / count;
   return sizesOf(fitted, { width, height }).map((size) => {
@@ -75,42 +79,73 @@ const rowsOf = (sizes) =>
     sizes.filter(({ pane }) => isTerminal(pane)).map(({ pane, rows }) => [pane, rows]),
   );
 
-test.for(lessons)('each step of %s has room for the terminal in use and the editor', (id) => {
+const heightOf = (sizes, name) => sizes.find(({ pane }) => pane === name).height;
+const ended = (rows, command = 'ls') => ({ command, isRunning: false, rows });
+const running = (command) => ({ command, isRunning: true, rows: 2 });
+
+test.for(lessons)('in each step of %s, the pane with the focus has room', (id) => {
   const { lab } = readWords(`lessons/${id}/en.mdx`, readLab({ root: '.', id }).lab);
   for (const size of [space, { width: 1388, height: 1002 }]) {
     for (const step of lab.steps) {
       const shown = panesOfStep(lab, step.id);
-      const rowsMin = shown.every((pane) => isTerminal(pane) || pane === 'cluster') ? 12 : 6;
-      for (const inUse of shown.filter(isTerminal)) {
-        for (const { pane, width, height, rows } of arranged(shown, { recent: [inUse] }, size)) {
-          const where = `${step.id} at ${size.width}, in ${inUse}: ${pane}`;
-          if (isTerminal(pane)) expect(width, where).toBe(size.width);
-          if (pane === inUse) expect(rows, where).toBeGreaterThanOrEqual(rowsMin);
-          if (kindOf(pane) === 'editor') expect(height, where).toBeGreaterThanOrEqual(12 * 18);
+      const output = Object.fromEntries(shown.filter(isTerminal).map((pane) => [pane, ended(40)]));
+      for (const focus of shown) {
+        for (const { pane, width, height, rows } of arranged(shown, { focus, output }, size)) {
+          const where = `${step.id} at ${size.width}, in ${focus}: ${pane}`;
+          if (isTerminal(pane)) {
+            expect(width, where).toBe(size.width);
+            expect(rows, where).toBeGreaterThanOrEqual(pane === focus ? 6 : 2);
+          } else if (kindOf(pane) === 'editor') {
+            expect(height, where).toBeGreaterThanOrEqual((pane === focus ? 13 : 9) * 18);
+          }
         }
       }
     }
   }
 });
 
+test('terminals that have printed nothing leave their room to the editor', () => {
+  const shown = ['editor', 'worker1', 'worker2', 'worker3'];
+  const sizes = arranged(shown, { focus: 'editor', output: { worker2: ended(2) } });
+  expect(heightOf(sizes, 'editor')).toBeGreaterThan(20 * 18);
+  expect(shown.slice(1).map((pane) => heightOf(sizes, pane))).toEqual([0, 45, 0]);
+});
+
 test('the terminal in use grows, and the others keep their last lines', () => {
   const shown = ['cluster', 'worker1', 'worker2', 'worker3'];
-  expect(rowsOf(arranged(shown, { recent: ['worker2'] }))).toEqual({
+  const output = { worker1: ended(30), worker3: ended(30) };
+  expect(rowsOf(arranged(shown, { focus: 'worker2', output }))).toEqual({
     worker1: 2,
     worker2: 16,
     worker3: 2,
   });
 });
 
+test('beside a page, a terminal takes the rows of its last command', () => {
+  const rowsAfter = (worker1) =>
+    rowsOf(arranged(['performance', 'worker1'], { focus: 'worker1', output: { worker1 } })).worker1;
+  expect([running('sleep 9'), ended(3), ended(11), ended(200)].map(rowsAfter)).toEqual([
+    6, 6, 11, 15,
+  ]);
+});
+
+test('a drawing takes the height of its content', () => {
+  const heightFor = (drawn) =>
+    heightOf(
+      arranged(['topic:a', 'worker1'], { focus: 'topic:a', drawn: [['topic:a', drawn]] }),
+      'topic:a',
+    );
+  expect([60, 240, 2000].map(heightFor)).toEqual([170, 240, 370]);
+});
+
 test('while the learner feeds a producer, the consumer has the room', () => {
   const [producer, program, consumer] = ['worker1', 'worker1-2', 'worker1-3'];
-  const use = {
-    recent: [producer, program, consumer],
-    running: [program, consumer],
-    producers: [producer],
-    consumers: [consumer],
+  const output = {
+    [producer]: running('kafka-console-producer.sh'),
+    [program]: running('node WordCount.ts'),
+    [consumer]: running('kafka-console-consumer.sh'),
   };
-  const sizes = arranged(['editor', producer, consumer, program, 'topology'], use);
+  const sizes = arranged(['editor', producer, program, consumer], { focus: producer, output });
   expect(rowsOf(sizes)).toEqual({ [producer]: 3, [program]: 1, [consumer]: 6 });
 });
 

@@ -2,11 +2,12 @@ import { signal } from '@preact/signals';
 import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { rowHeight } from '../terminal/terminal-font.ts';
 import { Dock } from './dock.tsx';
+import { watchDrawnHeight } from './drawn-height.ts';
 import { isTerminal, kindOf, type Layout } from './layout.ts';
 import { readOwnLayout, storeAddedPane, storeOwnLayout } from './own-layout.ts';
 import type { Pane } from './pane.ts';
 import { PanePointer } from './pane-pointer.ts';
-import { heightOfRows, type Use, withHeights } from './plan-heights.ts';
+import { heightOfRows, isDrawing, type Output, type Use, withHeights } from './plan-heights.ts';
 import { fitLayout, isNarrow, planLayout } from './plan-layout.ts';
 
 /** More terminals would leave too little room for the one in use. */
@@ -28,8 +29,10 @@ export class Workbench {
   #isStepWaiting = false;
   /** By revealed pane: the panes that made room for it in this step. They return when it is closed. */
   readonly #displaced = new Map<string, readonly string[]>();
-  /** The pane in use comes first. */
-  #recent: readonly string[] = [];
+  #inUse = '';
+  /** The terminals that have printed in this step. */
+  readonly #printed = new Set<string>();
+  readonly #drawn = new Map<string, number>();
   #isOnScreen = true;
   readonly #pointer: PanePointer;
 
@@ -75,6 +78,11 @@ export class Workbench {
   /** Adds a pane. It gets its tab with the next `show` or `reveal`. */
   add(pane: Pane): void {
     this.#panes.set(pane.id, pane);
+    if (!isDrawing(pane.id)) return;
+    watchDrawnHeight(pane.element, (height) => {
+      this.#drawn.set(pane.id, height);
+      this.fitHeights();
+    });
   }
 
   /** Resolves when moving the panes would disturb no click and no selection. */
@@ -95,9 +103,11 @@ export class Workbench {
     this.#isStepWaiting = false;
     this.#shown = panes;
     this.#displaced.clear();
-    // The terminal in use stays large if the step has it. Otherwise the step's first one is.
-    const inUse = this.#recent.slice(0, 1).filter(isTerminal);
-    this.#recent = [...new Set([...inUse, ...panes.filter(isTerminal), ...this.#recent])];
+    // The learner may still be reading the terminal in use.
+    for (const id of this.#printed) if (id !== this.#inUse) this.#printed.delete(id);
+    const [first = ''] = panes;
+    const stays = isTerminal(first) && isTerminal(this.#inUse) && panes.includes(this.#inUse);
+    if (!stays) this.#inUse = first;
     this.#arrange();
   }
 
@@ -120,12 +130,19 @@ export class Workbench {
 
   /** Gives a pane the room of the one in use. */
   use(pane: string): void {
-    if (this.#recent[0] === pane) return;
-    this.#recent = [...new Set([pane, ...this.#recent])];
+    if (this.#inUse === pane) return;
+    this.#inUse = pane;
     this.fitHeights();
   }
 
-  /** Shares the height anew, for example because a command has started. */
+  /** Opens a terminal that has shrunk to its title. */
+  notePrinted(terminal: string): void {
+    if (this.#printed.has(terminal)) return;
+    this.#printed.add(terminal);
+    this.fitHeights();
+  }
+
+  /** Shares the height anew, for example because a command has started or ended. */
   fitHeights(): void {
     this.#pointer.whenIdle(this.#fitHeights);
   }
@@ -133,7 +150,7 @@ export class Workbench {
   readonly #fitHeights = (): void => {
     const { dock } = this;
     const { layout } = dock;
-    const [inUse = ''] = this.#recent;
+    const inUse = this.#inUse;
     if (layout === undefined || dock.isMaximised.value) return;
     if (this.ownLayout.value === undefined) dock.setHeights(this.#withHeights(layout));
     // The learner's layout stays, unless it hides what they are typing.
@@ -147,16 +164,12 @@ export class Workbench {
   }
 
   get #use(): Use {
-    const commands = [...this.#panes].map(([id, pane]) => ({ id, ...pane.command?.() }));
-    const running = commands.filter(({ isRunning }) => isRunning);
-    const ids = (among: typeof commands, tool = '') =>
-      among.filter(({ line }) => line?.includes(tool)).map(({ id }) => id);
-    return {
-      recent: this.#recent,
-      running: ids(running),
-      producers: ids(commands, 'kafka-console-producer'),
-      consumers: ids(running, 'kafka-console-consumer'),
-    };
+    const output = new Map<string, Output>();
+    for (const [id, pane] of this.#panes) {
+      const last = pane.output?.();
+      if (last !== undefined && (last.isRunning || this.#printed.has(id))) output.set(id, last);
+    }
+    return { order: [this.#inUse, ...this.#shown], output, drawn: this.#drawn };
   }
 
   focus(id: string): void {

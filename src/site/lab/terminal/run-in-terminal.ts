@@ -29,6 +29,8 @@ export async function runInTerminal(
     view = await free(terminals, machine);
   terminals.select(view.id);
   if (view.shell.state === 'running' && ifBusy === 'interrupt') await pressCtrlC(view);
+  if (ifBusy === 'wait')
+    await until(view, () => view.shell.state !== 'running', Number.POSITIVE_INFINITY);
   if (view.shell.state === 'running' && ifBusy !== 'type') {
     return { kind: 'busy', running: view.shell.command };
   }

@@ -32,7 +32,9 @@ export class ShellWatch extends EventTarget {
     this.#change('starting');
   }
 
-  end(): void {
+  /** A command that is still running ends with the shell's status. */
+  end(status: number): void {
+    this.status = status;
     this.place = { folder: '' };
     this.#change('ended');
   }

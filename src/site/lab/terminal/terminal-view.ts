@@ -4,6 +4,7 @@ import '@xterm/xterm/css/xterm.css';
 import type { Sandbox, SandboxProcess } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { LessonTexts } from '../../i18n/en/lesson.ts';
+import type { Output } from '../panes/plan-heights.ts';
 import type { EditHow, OutputMark } from '../running-lab.ts';
 import type { SavedScreen } from '../saving/saved-screens.ts';
 import { OutputMarks } from './output-marks.ts';
@@ -26,6 +27,8 @@ export interface TerminalViewOptions {
   readonly actionOf: LinkTargets['actionOf'];
   /** Called when the learner types or searches. */
   readonly onUse: () => void;
+  /** Called for each line that the terminal prints. */
+  readonly onLine: () => void;
   readonly isScreenReader: boolean;
 }
 
@@ -38,6 +41,8 @@ interface TerminalProcess {
 const pendingBytesMax = 128 * 1024;
 /** xterm draws each piece without a pause. Small pieces keep the page responsive. */
 const pieceBytes = 2 * 1024;
+/** About the length of `[learner@worker1 kafka]$ `. */
+const promptColumns = 25;
 
 /** A terminal: an xterm and the process that runs in it, if any. */
 export class TerminalView {
@@ -62,6 +67,8 @@ export class TerminalView {
   #process: SandboxProcess | undefined;
   /** Keys for a shell that has not been spawned yet. */
   #typedAhead = '';
+  /** The row of the last command's first output. */
+  #outputStart: IMarker | undefined;
 
   constructor(options: TerminalViewOptions) {
     this.#options = options;
@@ -86,6 +93,7 @@ export class TerminalView {
     connectKeys(this.#terminal, () => this.openSearch());
     this.#terminal.attachCustomWheelEventHandler(() => !this.#size.isClipped);
     this.#terminal.onKey(options.onUse);
+    this.#terminal.onLineFeed(options.onLine);
     this.element.addEventListener('paste', options.onUse, true);
     this.#terminal.onData((data) => this.#onKeys(this.filterKeys(data)));
     this.#terminal.onResize(({ cols, rows }) => this.#process?.resize({ columns: cols, rows }));
@@ -97,6 +105,9 @@ export class TerminalView {
     linkOutput(this.#terminal, { openFile: (path, line) => onEdit(path, { line }), actionOf });
     this.shell.addEventListener('change', () => {
       this.running.value = this.shell.state === 'running' ? this.shell.command : '';
+      if (this.shell.state !== 'running') return;
+      this.#outputStart?.dispose();
+      this.#outputStart = this.markRow();
     });
     this.#stopFont = fontSize.subscribe((size) => {
       this.#terminal.options.fontSize = size;
@@ -117,6 +128,15 @@ export class TerminalView {
     this.#size.fit();
   }
 
+  get output(): Output {
+    const { command, state } = this.shell;
+    const { cols, buffer } = this.#terminal;
+    const cursor = buffer.active.baseY + buffer.active.cursorY;
+    const printed = cursor - Math.max(0, this.#outputStart?.line ?? 0);
+    const rows = Math.ceil((promptColumns + command.length) / cols) + printed + 1;
+    return { command, isRunning: state === 'running', rows };
+  }
+
   get hasSelection(): boolean {
     return this.#terminal.hasSelection();
   }
@@ -128,7 +148,7 @@ export class TerminalView {
     if (place.folder !== '' && !(await isDirectory(sandbox, machine, place.folder)))
       this.shell.place = { ...place, folder: '', setup: [] };
     const code = await this.run(sandbox, { machine, command: ['bash', '-l'] });
-    this.shell.end();
+    this.shell.end(code);
     return code;
   }
 
@@ -222,6 +242,8 @@ export class TerminalView {
 
   /** Scrolls up to the row above this one, if this one has scrolled away. */
   scrollUpTo(row: number): void {
+    // The pane has just grown to the command's output.
+    this.fit();
     if (!this.#size.isClipped && row < this.#terminal.buffer.active.viewportY)
       this.#terminal.scrollToLine(Math.max(0, row - 1));
   }

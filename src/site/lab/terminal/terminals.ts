@@ -212,10 +212,10 @@ export class Terminals implements LabTerminals {
       // The terminal of a crashed program grows to show the error.
       if (wasRunning && isCrash(view.shell.command, view.shell.status))
         this.#options.workbench.use(id);
-      wasRunning = view.shell.state === 'running';
-      if (view.shell.state !== 'running') return;
-      this.#options.workbench.fitHeights();
-      this.#options.onCommand(view.shell.command);
+      const isRunning = view.shell.state === 'running';
+      if (isRunning || wasRunning) this.#options.workbench.fitHeights();
+      wasRunning = isRunning;
+      if (isRunning) this.#options.onCommand(view.shell.command);
     });
     view.onRestart = () => {
       if (view.shell.state === 'ended') void this.#runShell(view, machine);
@@ -246,6 +246,7 @@ export class Terminals implements LabTerminals {
         onEdit(host ?? lesson.lab.machines[0] ?? '', path, how),
       actionOf: (url) => this.#actionOf(url, machine),
       onUse: () => workbench.use(id),
+      onLine: () => workbench.notePrinted(id),
       isScreenReader: this.#isScreenReader,
     });
     this.#views.set(id, view);
@@ -256,7 +257,7 @@ export class Terminals implements LabTerminals {
       element: view.element,
       actions: terminalTools(view, textsIn(workbenchTexts, lesson.lang)),
       isPermanent: id === machine,
-      command: () => ({ line: view.shell.command, isRunning: view.shell.state === 'running' }),
+      output: () => view.output,
       hasSelection: () => view.hasSelection,
       setSeen: (isSeen) => isSeen && view.fit(),
       focus: () => view.focus(),
