@@ -3,6 +3,7 @@ import { type MessageQuery, searchPlaces } from '../records/message.ts';
 import { readMessages, readRecord } from '../records/message-reader.ts';
 import { RecordDecoder, type RecordFormats } from '../records/record-decoder.ts';
 import { spansIn } from '../records/resume-token.ts';
+import { timeFormats } from '../records/schema-registry.ts';
 import { byteFormats } from '../records/shown-bytes.ts';
 import { adminOf, choiceIn, integerIn, registryOf } from './route-input.ts';
 import { type ApiCall, ApiError, json, type Route } from './routes.ts';
@@ -110,5 +111,6 @@ function formatsIn({ request, parameters }: ApiCall): RecordFormats {
     topic: parameters['topic'] ?? '',
     keyFormat: choiceIn(searchParams, 'key', byteFormats),
     valueFormat: choiceIn(searchParams, 'value', byteFormats),
+    times: choiceIn(searchParams, 'times', timeFormats),
   };
 }

@@ -2,8 +2,8 @@ import avsc from 'avsc';
 import { expect, test } from 'vitest';
 import { avroDecoder } from './avro-decoder.ts';
 
-const decode = (schema, bytes) =>
-  avroDecoder({ type: 'AVRO', text: JSON.stringify(schema), references: new Map() })(bytes);
+const decode = (schema, bytes, times) =>
+  avroDecoder({ type: 'AVRO', text: JSON.stringify(schema), references: new Map() })(bytes, times);
 const record = (name, fields) => ({
   type: 'record',
   name,
@@ -22,7 +22,9 @@ test.each([
 ])('the %s %i is shown as %s', (logicalType, value, json) => {
   const type = logicalType === 'date' || logicalType === 'time-millis' ? 'int' : 'long';
   const schema = ['null', { type, logicalType }];
-  expect(decode(schema, avsc.Type.forSchema(schema).toBuffer(value))).toBe(json);
+  const bytes = avsc.Type.forSchema(schema).toBuffer(value);
+  expect(decode(schema, bytes, 'iso')).toBe(json);
+  expect(decode(schema, bytes)).toBe(String(value));
 });
 
 test('every type reads what another library has written, and no prefix of it does', () => {

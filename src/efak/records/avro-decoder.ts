@@ -3,7 +3,7 @@ import type { AvroType } from '../../kafka/avro/avro-type.ts';
 import { parseAvro } from '../../kafka/avro/parse-avro.ts';
 import { toBase64 } from '../../kafka/protocol/base64.ts';
 import { timeText } from './avro-times.ts';
-import type { PayloadDecoder, SchemaSource } from './schema-registry.ts';
+import type { PayloadDecoder, SchemaSource, TimeFormat } from './schema-registry.ts';
 import { shortestFloat } from './shortest-float.ts';
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -11,31 +11,33 @@ const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 const valuesMax = 2_000_000;
 
 /**
- * Returns a decoder for JSON in which unions are plain values, numbers keep all digits, bytes are Base64, and dates and
- * times are ISO 8601. Throws AvroError.
+ * Returns a decoder for JSON in which unions are plain values, numbers keep all digits, and bytes are Base64.
+ * Throws AvroError.
  */
 export function avroDecoder({ text, references }: SchemaSource): PayloadDecoder {
   const type = parseAvro(text, [...references.values()]);
-  const read = (payload: Uint8Array) => {
+  const read = (payload: Uint8Array, times: TimeFormat) => {
     try {
-      return new AvroReader(payload).readWhole(type);
+      return new AvroReader(payload, times).readWhole(type);
     } catch (error) {
       if (type.typeName !== 'bytes') throw error;
       // Confluent's Java serializer writes top-level bytes without the length that Avro specifies.
       return shownBytes(type, payload);
     }
   };
-  return (payload) => stringify(read(payload)) ?? 'null';
+  return (payload, times = 'numbers') => stringify(read(payload, times)) ?? 'null';
 }
 
 /** Reads Avro's binary encoding. Throws RangeError if the bytes do not fit the type. */
 class AvroReader {
   readonly #bytes: Uint8Array;
+  readonly #times: TimeFormat;
   #position = 0;
   #values = 0;
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, times: TimeFormat) {
     this.#bytes = bytes;
+    this.#times = times;
   }
 
   readWhole(type: AvroType): unknown {
@@ -72,6 +74,7 @@ class AvroReader {
         return shownBytes(type, this.#take(Number(this.#long())));
       default: {
         const value = this.#long();
+        if (this.#times === 'numbers') return value;
         return timeText(type.attributes?.['logicalType'], value) ?? value;
       }
     }

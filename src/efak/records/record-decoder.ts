@@ -1,7 +1,7 @@
 import type { DecodedRecord } from '../../kafka/protocol/records/record-iterator.ts';
 import { decodeInternal, isInternal } from './internal-record.ts';
 import { SchemaReader, type SchemaText } from './schema-reader.ts';
-import type { SchemaRegistry } from './schema-registry.ts';
+import type { SchemaRegistry, TimeFormat } from './schema-registry.ts';
 import {
   type ByteFormat,
   type ShownBytes,
@@ -16,6 +16,7 @@ export interface RecordFormats {
   readonly topic: string;
   readonly keyFormat: ByteFormat;
   readonly valueFormat: ByteFormat;
+  readonly times?: TimeFormat;
 }
 
 /** The keys and values that name a schema, but could not be decoded. A search or a query has seen only their bytes. */
@@ -38,14 +39,16 @@ export class RecordDecoder {
   readonly #schemas: SchemaReader | undefined;
 
   constructor(
-    { topic, keyFormat, valueFormat }: RecordFormats,
+    { topic, keyFormat, valueFormat, times }: RecordFormats,
     registry: SchemaRegistry | undefined,
   ) {
     this.#topic = topic;
     this.#isInternal = isInternal(topic);
     this.#formats = { key: keyFormat, value: valueFormat };
     this.#schemas =
-      registry === undefined || this.#isInternal ? undefined : new SchemaReader(registry, topic);
+      registry === undefined || this.#isInternal
+        ? undefined
+        : new SchemaReader(registry, topic, times);
     this.isPlain =
       !this.#isInternal &&
       registry === undefined &&

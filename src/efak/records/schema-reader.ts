@@ -1,5 +1,5 @@
 import type { DecodedRecord } from '../../kafka/protocol/records/record-iterator.ts';
-import type { Schema, SchemaRegistry, SchemaType } from './schema-registry.ts';
+import type { Schema, SchemaRegistry, SchemaType, TimeFormat } from './schema-registry.ts';
 
 /** A key or value that names a schema: its JSON, or why it cannot be decoded. */
 export type SchemaText =
@@ -16,10 +16,12 @@ const idsMax = 500;
 export class SchemaReader {
   readonly #registry: SchemaRegistry;
   readonly #topic: string;
+  readonly #times: TimeFormat | undefined;
   readonly #schemas = { key: new Map<number, Schema>(), value: new Map<number, Schema>() };
   #missing = 0;
 
-  constructor(registry: SchemaRegistry, topic: string) {
+  constructor(registry: SchemaRegistry, topic: string, times?: TimeFormat) {
+    this.#times = times;
     this.#topic = topic;
     this.#registry = registry;
   }
@@ -46,7 +48,7 @@ export class SchemaReader {
     };
     if ('problem' in schema) return schema;
     try {
-      const json = schema.decode(bytes.subarray(headBytes));
+      const json = schema.decode(bytes.subarray(headBytes), this.#times);
       // A plain string loses its JSON quotes, so that a search for a key matches.
       return {
         text: json.startsWith('"') ? String(JSON.parse(json)) : json,

@@ -11,7 +11,11 @@ export interface SchemaSource {
 }
 
 /** Turns the bytes after the schema's id into JSON. Throws if they do not fit the schema. */
-export type PayloadDecoder = (payload: Uint8Array) => string;
+export type PayloadDecoder = (payload: Uint8Array, times?: TimeFormat) => string;
+
+/** How Avro's dates and times are written. The first is the default. */
+export const timeFormats = ['numbers', 'iso'] as const;
+export type TimeFormat = (typeof timeFormats)[number];
 
 /** Rejects if the schema is not valid. The host provides it; see `EfakHost`. */
 export type CompileSchema = (source: SchemaSource) => Promise<PayloadDecoder>;

@@ -30,6 +30,7 @@ export function RecordBrowser(props: Props) {
   const search = useMemo(() => {
     const asked = {
       ...Object.fromEntries(filters),
+      times: 'iso',
       limit: String(rowsPerPage),
       scan: String(scanStep),
     };

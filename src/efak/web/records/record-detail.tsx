@@ -38,7 +38,10 @@ export function RecordDetail({ alias, path, message, search }: Props) {
   const load = async () => {
     if (canLoad)
       whole.value = (
-        await call<{ text?: string }>('GET', source + queryOf({ ...formats, as: 'text' }))
+        await call<{ text?: string }>(
+          'GET',
+          source + queryOf({ ...formats, as: 'text', times: 'iso' }),
+        )
       ).text;
     return whole.value ?? shown;
   };

@@ -101,7 +101,10 @@ function Writes({ topic, path, tick, summary }: Props & { readonly summary: Summ
 
 function Newest({ alias, topic, path, partitions }: Props) {
   const ends = partitions.map(({ end }) => end).join();
-  const { data, problem } = useLoad<MessagePage>(`${path}/messages?limit=${newestShown}`, ends);
+  const { data, problem } = useLoad<MessagePage>(
+    `${path}/messages?limit=${newestShown}&times=iso`,
+    ends,
+  );
   return (
     <section class="card sheet">
       <header>
