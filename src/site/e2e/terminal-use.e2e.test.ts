@@ -120,6 +120,9 @@ test('a block shows how its command went, with the output from its start and the
   await create.getByText('Done').waitFor();
   await run(create);
   await create.getByText('Failed (exit 1)').waitFor();
+  await create.evaluate((block) => block.toggleAttribute('data-fails'));
+  await run(create);
+  await create.getByText('Failed, as expected').waitFor();
   await run(describe);
   await pane().locator('.marked-output').waitFor();
 

@@ -1,6 +1,6 @@
 import { fill } from '../../ui/translate.ts';
 import type { CommandResult, RunOutcome, TerminalCommand } from '../lab/running-lab.ts';
-import { wasStopped } from '../lab/terminal/exit-status.ts';
+import { hasFailed, wasStopped } from '../lab/terminal/exit-status.ts';
 import { isSetupLine } from '../lab/terminal/shell-place.ts';
 import type { LabHandle } from './lab-handle.ts';
 import { isLabOpen, isSheet } from './lab-view.ts';
@@ -121,7 +121,10 @@ async function showProgress(
   // The block has started its command again.
   if (!badge.isConnected) return ended;
   if (stop === document.activeElement) focusRun(command);
-  if (ended.status === 0) showBadge(command, 'passed', text.commandDone);
+  // Kafka's console tools exit with 0 after an error.
+  const isFailure = hasFailed(ended.status) || /\bERROR\b/.test(ended.output);
+  if (isFailure && 'fails' in command.dataset) showBadge(command, 'stopped', text.failedAsExpected);
+  else if (ended.status === 0) showBadge(command, 'passed', text.commandDone);
   else if (wasStopped(ended.status)) showBadge(command, 'stopped', text.commandStopped);
   else showBadge(command, 'failed', fill(text.commandFailed, { status: ended.status }));
   return ended;

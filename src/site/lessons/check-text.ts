@@ -11,7 +11,7 @@ export interface TextMistake {
 const components: Readonly<Record<string, string>> = {
   Aside: 'title?',
   BenchTable: '',
-  Command: 'run machine? terminal? interrupt? input?',
+  Command: 'run machine? terminal? interrupt? input? fails?',
   Drawing: 'caption of',
   Figure: 'caption',
   File: 'path machine?',

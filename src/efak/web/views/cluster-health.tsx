@@ -23,7 +23,9 @@ interface Disk {
 
 type Finding = readonly [view: string, words: string];
 
-const disksEveryMs = 30_000;
+/** Brokers list every partition's log, so a large cluster is asked less often. */
+const disksEveryMs = { small: 3_000, large: 30_000 };
+const smallPartitionsMax = 500;
 const connectEveryMs = 10_000;
 const namedMax = 2;
 const fullPercent = 90;
@@ -31,9 +33,10 @@ const fullPercent = 90;
 /** Says whether something is wrong, and where. Below it are the brokers, partitions, quorum and disks. */
 export function ClusterHealth({ snapshot }: Props) {
   const { alias, atMs, state, firingCount } = snapshot;
+  const size = (snapshot.partitions?.total ?? 0) <= smallPartitionsMax ? 'small' : 'large';
   const { data } = useLoad<readonly LogDirectory[]>(
     `/api/clusters/${alias}/log-dirs`,
-    `${state} ${Math.floor(atMs / disksEveryMs)}`,
+    `${state} ${Math.floor(atMs / disksEveryMs[size])}`,
   );
   const directories = data.value ?? [];
   const findings = [

@@ -48,6 +48,7 @@ export const en = {
   runStartsLab: 'Run also starts the lab',
   commandWaits: 'Waiting',
   commandRuns: 'Running',
+  failedAsExpected: 'Failed, as expected',
   commandStopped: 'Stopped',
   markMissing: 'This line has not been printed yet. Run the command first.',
   untranslated: 'This lesson has not been translated into your language yet.',

@@ -54,6 +54,7 @@ export const zh: LessonTexts = {
   runStartsLab: '点“运行”会同时启动实验',
   commandWaits: '等待中',
   commandRuns: '运行中',
+  failedAsExpected: '失败，符合预期',
   commandStopped: '已停止',
   markMissing: '终端里还没有这一行，请先运行命令。',
   untranslated: '本课还没有中文版。',

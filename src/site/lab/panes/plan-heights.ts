@@ -39,6 +39,7 @@ export const gap = 6;
 const terminalPadding = 11;
 const runningRows = 6;
 const outputRowsMax = 15;
+const feedingRows: Need = { least: 3, full: 3 };
 /** Twenty lines of code, a web page, or the performance charts with three runs. */
 const view: Need = { least: 170, full: 370 };
 /** Its row of buttons, and its cards. */
@@ -104,13 +105,15 @@ function isView(pane: string): boolean {
 function orderOf(shown: readonly string[], { order, output }: Use): readonly string[] {
   const [focus = '', ...rest] = [...order.filter((pane) => shown.includes(pane)), ...shown];
   const running = rest.filter((pane) => output.get(pane)?.isRunning);
-  const consumers = running.filter((pane) => runs('kafka-console-consumer', output.get(pane)));
-  const fed = runs('kafka-console-producer', output.get(focus)) ? [...consumers, ...running] : [];
+  const consumers = running.filter((pane) => output.get(pane)?.command.includes('-consumer'));
+  const fed = isProducer(output.get(focus)) ? [...consumers, ...running] : [];
   return [...new Set([focus, ...fed.slice(0, 1), ...rest])];
 }
 
-function runs(tool: string, output: Output | undefined): boolean {
-  return output?.command.includes(tool) === true;
+/** A producer that has printed an error needs its own terminal's rows. */
+function isProducer(output: Output | undefined): boolean {
+  if (!output?.command.includes('kafka-console-producer')) return false;
+  return output.isRunning || output.rows <= feedingRows.full + 1;
 }
 
 function rankOf(panes: readonly string[], order: readonly string[]): number {
@@ -126,7 +129,9 @@ function needOf(pane: string, order: readonly string[], use: Use, metrics: Metri
     return { least: view.least, full: Math.min(drawn, view.full) };
   }
   const isAlone = order.every((each) => isTerminal(each) || each === 'cluster');
-  const { least, full } = rowsOf(use.output.get(pane), hasFocus, isAlone);
+  const output = use.output.get(pane);
+  const isFeeding = hasFocus && isProducer(output) && use.output.get(order[1] ?? '')?.isRunning;
+  const { least, full } = isFeeding ? feedingRows : rowsOf(output, hasFocus, isAlone);
   return { least: heightOfRows(least, metrics), full: heightOfRows(full, metrics) };
 }
 
@@ -137,6 +142,5 @@ function rowsOf(output: Output | undefined, hasFocus: boolean, isAlone: boolean)
     const least = output?.isRunning ? 1 : 2;
     return output === undefined ? { least: 0, full: 2 } : { least, full: rows };
   }
-  if (runs('kafka-console-producer', output)) return { least: 3, full: 3 };
   return { least: 3, full: isAlone ? outputRowsMax : Math.max(rows, runningRows) };
 }
