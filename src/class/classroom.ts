@@ -136,6 +136,10 @@ export class Classroom {
     return this.#class.views.linkToken;
   }
 
+  get isLocked(): boolean {
+    return this.#class.state.isLocked;
+  }
+
   get joinCode(): string {
     return this.#class.state.code ?? '';
   }

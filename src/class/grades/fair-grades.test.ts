@@ -136,6 +136,17 @@ test('neither a passed Re-check nor a resubmission lowers a grade, and a repair 
   expect(await recheck(term, true)).toBe(16);
 });
 
+test('a penalty names the steps that were late', async () => {
+  const term = await TestTerm.open({});
+  await term.pass('a');
+  term.clock.advance(1.5 * dayMs);
+  await term.pass('b');
+  expect(await term.grade()).toMatchObject({
+    penalty: 2,
+    lateSteps: [{ place: `${lesson}#b`, atMs: term.clock.nowMs(), days: 1 }],
+  });
+});
+
 test('a late Re-check of release 0.4.0 keeps its penalty, which no later submission raises', async () => {
   const term = await TestTerm.open({});
   for (const step of ['a', 'b']) await term.pass(step);

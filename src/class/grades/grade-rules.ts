@@ -4,7 +4,7 @@ import { deliveryOf } from '../platforms/activities.ts';
 import { gradedVersionOf } from '../work/versions.ts';
 import type { Assignment, Submission } from '../work/work-schemas.ts';
 import { daysLate } from './days-late.ts';
-import type { Correction, Delay, Grade, StepSource } from './grade.ts';
+import type { Correction, Delay, Grade, LateStep, StepSource } from './grade.ts';
 import { deadlinesOf, earnsPoints } from './grade-words.ts';
 import { roundPoints } from './round-points.ts';
 import { type CountedResult, counted, stepResultsOf } from './step-results.ts';
@@ -95,6 +95,7 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
   const share = assignment.points / steps.length;
   const submittedAtMs = gradedVersionOf(submission)?.atMs ?? 0;
   let [gross, lost, workedAtMs] = [0, 0, submittedAtMs];
+  const lateSteps: LateStep[] = [];
   const sources = steps.map((step) => {
     const source = sourceOf(step, closesAtMs);
     if (step.result === undefined || source === 'afterClosing') return source;
@@ -103,8 +104,9 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
     const repairedAtMs = step.recheck ? (step.recheck.repairedAtMs ?? submittedAtMs) : 0;
     const atMs = Math.max(step.result.atMs, Math.min(repairedAtMs, submittedAtMs));
     gross += 1;
-    if (0 < latePercent)
-      lost += Math.min(1, (latePercent * daysLate(dueAtMs, atMs, zone?.name)) / 100);
+    const days = latePercent === 0 ? 0 : daysLate(dueAtMs, atMs, zone?.name);
+    lost += Math.min(1, (latePercent * days) / 100);
+    if (0 < days) lateSteps.push({ place: step.place, atMs, days });
     return source;
   });
   const earned = roundPoints((assignment.points * (gross - lost)) / steps.length);
@@ -114,7 +116,7 @@ function gradeOf({ assignment, submission, steps, zone }: Work): Grade {
     assignment: assignment.id,
     points: mark ?? earned,
     earned,
-    ...(0 < lost && { penalty: roundPoints(roundPoints(share * gross) - earned) }),
+    ...(0 < lost && { penalty: roundPoints(roundPoints(share * gross) - earned), lateSteps }),
     isOverridden: typeof mark === 'number',
     daysLate: daysLate(dueAtMs, workedAtMs, zone?.name),
     workedAtMs,

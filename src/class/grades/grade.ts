@@ -37,6 +37,12 @@ export interface Delay {
   readonly excuse?: 'outage' | 'accepted';
 }
 
+export interface LateStep {
+  readonly place: string;
+  readonly atMs: number;
+  readonly days: number;
+}
+
 /** A learner's result in one assignment. */
 export interface Grade extends Partial<Delivery> {
   readonly assignment: string;
@@ -45,6 +51,8 @@ export interface Grade extends Partial<Delivery> {
   readonly earned: number;
   /** The points that lateness has cost. */
   readonly penalty?: number;
+  /** The steps that have caused the penalty. */
+  readonly lateSteps?: readonly LateStep[];
   readonly isOverridden: boolean;
   /** Each begun day between the due date and the last new result or submission. */
   readonly daysLate: number;

@@ -58,6 +58,8 @@ export interface SharedCluster {
 export interface RunningClassroom {
   /** The join code of the first class. Empty if another server leads it. */
   readonly joinCode: string;
+  /** Whether the first class admits only learners with a personal code. */
+  readonly isLocked: boolean;
   /** Opens every class, and adds classes. With one class, it is also that class's instructor's token. */
   readonly ownerToken: string;
   /** One for each class with which the server starts. For a class that another server leads, it is the first link's. */
@@ -165,6 +167,9 @@ function runningClassroom(
     instructorTokens,
     get joinCode() {
       return classes.classroom(0)?.joinCode ?? '';
+    },
+    get isLocked() {
+      return classes.classroom(0)?.isLocked ?? false;
     },
     get servers() {
       return classes.servers;

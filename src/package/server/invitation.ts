@@ -11,9 +11,10 @@ export function invitationTo(
   lang: string,
 ): string {
   const joinUrl = `${origin}/class`;
-  // With several rooms, each has its own code.
-  const { instructorTokens } = classroom;
-  const code = instructorTokens.length === 1 ? classroom.joinCode : '';
+  // With several classes, each has its own code.
+  const { instructorTokens, isLocked } = classroom;
+  const otherCode = isLocked ? 'their personal code' : 'the code that your page shows';
+  const code = instructorTokens.length === 1 && !isLocked ? classroom.joinCode : '';
   const links = instructorTokens.map((token) => `${origin}/${lang}/class/teach/#${token}`);
   const ownerLink = `${origin}/${lang}/class/teach/#${classroom.ownerToken}`;
   const owner = links.includes(ownerLink) ? '' : `\n  All classes     ${ownerLink}`;
@@ -21,7 +22,7 @@ export function invitationTo(
 Your class is open.
 
   Learners open   ${joinUrl}
-  and type        ${code || 'the code that your page shows'}
+  and type        ${code || otherCode}
 
 ${inWideType(joinUrl)}
 

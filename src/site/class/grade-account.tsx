@@ -6,6 +6,7 @@ import type { Assignment } from '../../class/work/work-schemas.ts';
 import { fill } from '../../ui/translate.ts';
 import './grade-account.css';
 import { texts } from './learner/texts.ts';
+import { shortTimeText } from './shared-views.tsx';
 
 interface AccountProps {
   readonly assignment: Assignment;
@@ -32,7 +33,8 @@ export function GradeAccount({ assignment, grade, titleOf }: AccountProps): VNod
         {assignment.steps.map((stepKey, at) => {
           const source = sources[at] ?? null;
           const value = earnsPoints(source, assignment) ? share : 0;
-          return line(titleOf(stepKey), value, texts[source ?? 'notPassed'], stepKey);
+          const note = [texts[source ?? 'notPassed'], ...timeNotes(stepKey, grade)].join(' · ');
+          return line(titleOf(stepKey), value, note, stepKey);
         })}
         {0 < penalty &&
           line(
@@ -47,4 +49,12 @@ export function GradeAccount({ assignment, grade, titleOf }: AccountProps): VNod
       </tfoot>
     </table>
   );
+}
+
+/** Says when a step was done, if that was late or before it reached the class. */
+function timeNotes(stepKey: string, grade: Grade | undefined): readonly string[] {
+  const late = grade?.lateSteps?.find(({ place }) => place === stepKey);
+  if (late) return [shortTimeText(late.atMs), fill(texts.late, { days: late.days })];
+  const delay = grade?.delays?.find(({ place, excuse }) => place === stepKey && excuse);
+  return delay ? [fill(texts.countsFrom, { time: shortTimeText(delay.doneAtMs) })] : [];
 }

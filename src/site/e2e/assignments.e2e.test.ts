@@ -89,7 +89,7 @@ test('an overdue assignment is marked, handed in, withdrawn and graded', async (
   await expectInView(owner.locator('.teach-grades').getByText('Submitted'));
   await owner.getByRole('button', { name: /^85 \d+ d late$/ }).click();
   await owner.getByText('Grade breakdown').click();
-  await owner.getByRole('row', { name: 'Final grade, set by the instructor 85' }).waitFor();
+  await owner.getByRole('row', { name: 'Final grade, set manually 85' }).waitFor();
 });
 
 test('a learner sees which steps are assigned, and keeps the place in the text when the panel opens', async () => {

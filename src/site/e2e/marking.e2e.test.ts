@@ -80,6 +80,14 @@ test('an assistant marks by keyboard, keeps a comment over a reload, and sees a 
     { points: 7 },
     { points: 6.5, comment: 'Too short', earlierMarks: [{ points: 9 }] },
   ]);
+
+  // A comment alone leaves a colleague's points.
+  await page.getByLabel('Comment').fill('See me');
+  await instructor.ask({ type: 'grade', ...work, points: 8, comment: '' });
+  await click(page, 'Keep my text', 'Save');
+  await expect
+    .poll(async () => (await look()).learners[2]!.grades[0])
+    .toMatchObject({ points: 8, comment: 'See me' });
   const zip = unzipSync(await downloaded(page, 'Submissions as zip'));
   expect(strFromU8(zip[`2 Kim Moss/${lesson}/worker1/a.ts`]!)).toBe('// first');
   expect(strFromU8(zip['submissions.csv']!)).toMatch(/2,Kim Moss,\d{4}-\d\d-\d\d /);
@@ -114,6 +122,9 @@ test('a learner restores an earlier file, and a step that is passed while the se
   await ada.evaluate('lab.solve("broker")');
   await pressInStep(ada.locator('lesson-step[data-step="broker"]'), 'check');
   await ada.locator('lesson-step[data-step="broker"][data-passed]').waitFor();
+  await ada.getByRole('button', { name: 'to send' }).waitFor();
+  await ada.reload();
+  await ada.getByRole('button', { name: 'Assignments' }).waitFor();
   await ada.getByRole('button', { name: 'to send' }).click();
   await expectInView(ada.locator('.class-unsent').getByText('Start a broker'));
   expect(String(await downloaded(ada, 'Save submission file'))).toContain(`${lesson}#broker`);

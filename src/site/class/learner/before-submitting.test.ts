@@ -30,7 +30,7 @@ test('complete work in time, or within an extension, is handed in without a ques
 
 test('the question names the open steps, up to five', () => {
   expect(ask(10, { sources: ['reported', 'reported', null] })).toBe(
-    'Some steps pass only when you press Check. Steps that you have not passed earn no points (1 of 3):\n– six\n\nSubmit anyway?',
+    'To pass a step that you have solved, open it and press Check. Steps that you have not passed earn no points (1 of 3):\n– six\n\nSubmit anyway?',
   );
   expect(ask(10, { sources: [] }, { steps: [...'abcdefg'] })).toContain('– d\n– e\n– …\n\n');
 });

@@ -15,8 +15,9 @@ import { ClassConnection, type Outcome } from '../class-connection.ts';
 import { readClassItem, readClassToken, storeClassItem } from '../class-token.ts';
 import { readStakes } from '../point-cost.ts';
 import { refusalText } from '../refusal.ts';
-import { noteServerTime } from './class-clock.ts';
+import { noteServerTime, stampNow } from './class-clock.ts';
 import { loadTitles } from './course-titles.ts';
+import { readKnownWork, storeKnownWork } from './known-work.ts';
 import { rememberClass } from './my-classes.ts';
 import { type LastingMessage, Outbox } from './outbox.ts';
 import { labOfPage, ScreenSender } from './screen-sender.ts';
@@ -69,7 +70,10 @@ class Membership {
     entry: () => ({ type: 'resume', token: this.token }),
     onMessage: (message) => this.#receive(message),
     onServers: (others) => storeClassItem('servers', others.join(' ')),
-    onLost: () => this.#interrupt(texts.lost),
+    onLost: () => {
+      this.#interrupt(texts.lost);
+      this.#recallWork();
+    },
     onPaused: () => this.#interrupt(texts.tooManyTabs),
   });
   // A browser that joined with an earlier release has no learner's id.
@@ -166,6 +170,7 @@ class Membership {
         storeClassItem('user', undefined);
         storeClassItem('show-me', undefined);
         storeClassItem('stakes', undefined);
+        storeClassItem('work', undefined);
         this.stakes.value = {};
         this.isMoved.value = message.type === 'refused' && message.reason === 'moved';
         this.me.value = undefined;
@@ -196,11 +201,11 @@ class Membership {
         this.assignments.value = message.assignments;
         // The server may be gone when the learner opens them.
         if (0 < message.assignments.length) loadTitles();
-        this.#storeStakes();
+        this.#storeWork();
         return;
       case 'grades':
         this.grades.value = message.grades;
-        this.#storeStakes();
+        this.#storeWork();
         return;
       case 'hint':
         this.hint.value = message.hint;
@@ -239,8 +244,18 @@ class Membership {
     if (readClassToken() === this.token) noteServerTime(nowMs);
   }
 
-  #storeStakes(): void {
+  #recallWork(): void {
+    const known = readKnownWork(this.token);
+    if (known === undefined || 0 < this.assignments.value.length) return;
+    this.assignments.value = known.assignments;
+    this.grades.value = known.grades;
+    this.nowMs.value = stampNow()?.doneAtMs ?? Date.now();
+    loadTitles();
+  }
+
+  #storeWork(): void {
     if (readClassToken() !== this.token) return;
+    storeKnownWork(this.token, { assignments: this.assignments.value, grades: this.grades.value });
     const stakes = stakesOf(this.assignments.value, this.grades.value, this.nowMs.value);
     storeClassItem('stakes', JSON.stringify(stakes));
     this.stakes.value = stakes;

@@ -31,6 +31,7 @@ export function UnsentCard(): VNode {
       {files !== 'unreadable' && 0 < files.length && (
         <p>{fill(texts.unsentFiles, { names: namesOf(files) })}</p>
       )}
+      {!isSecureContext && <p data-trouble="true">{texts.unsentStay}</p>}
       <small>{texts.unsentUse}</small>
       {0 < membership.assignments.value.length && (
         <>

@@ -163,7 +163,7 @@ export const classEn = {
   latePenalty: 'Late penalty',
   latePercent: '{percent} % per day',
   fromSteps: 'Points from the steps',
-  instructorsMark: 'Final grade, set by the instructor',
+  instructorsMark: 'Final grade, set manually',
   howItAddsUp: 'Grade breakdown',
   extendedTo: 'extended to {time}',
   closes: 'closes {time}',
@@ -178,7 +178,7 @@ export const classEn = {
   stepsPassed: '{count} of {all} passed',
   openSteps: 'steps not passed: {count}',
   handInOpenSteps:
-    'Some steps pass only when you press Check. Steps that you have not passed earn no points ({count} of {all}):',
+    'To pass a step that you have solved, open it and press Check. Steps that you have not passed earn no points ({count} of {all}):',
   handInIsLate: 'The due date has passed, so this submission counts as late.',
   handInPenalty:
     'The due date has passed. Every step that you passed after it loses {percent} % of its points for each day late. So does a step whose failed Re-check this submission repairs.',
@@ -214,6 +214,8 @@ export const classEn = {
   unsentFiles: 'Edited files: {names}',
   unsentUse:
     'You can keep working. This browser saves each result with its time, and sends it when you have the course open and the server is back. Do not clear its site data.',
+  unsentStay: 'Do not reload or close this tab. The course cannot load until the server is back.',
+  countsFrom: 'counts from {time}',
   unsentAdvice:
     'If the server stays away past a due date, save a submission file and send it to your instructor.',
   notSentYet: 'passed, not sent yet',

@@ -268,7 +268,7 @@ export const teachEn = {
     'Click a grade to see its breakdown. Reported steps and the use of Show me come from the learner’s browser and can be forged.',
   handInIsOld:
     'The learner has passed steps since this submission, so its files may be out of date.',
-  pastDueSure: 'The due date {time} has passed, so all work counts as late. Save it anyway?',
+  pastDueSure: 'The due date {time} has passed, so work after it counts as late. Save it anyway?',
   restoreAgainSure:
     'A class with this name already exists. Personal codes sign in to that class until you archive it. Restore a copy anyway?',
   backUp: 'Download a backup',
@@ -365,6 +365,7 @@ export const teachEn = {
   deliveryNotLaunched: 'not sent: never launched from the platform',
   deliveryHeld: 'sent on release',
   notDelivered: 'not sent',
+  lastStepLate: 'last step {days} d late',
   lateMark: '{days} d late',
   corrections: 'Corrected by this update',
   failureStands: '{before} → {after} points. A failed Re-check stands until a later one passes.',

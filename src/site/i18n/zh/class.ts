@@ -159,7 +159,7 @@ export const classZh: ClassTexts = {
   stepsPassed: '已通过 {count} / {all}',
   openSteps: '{count} 步未通过',
   handInOpenSteps:
-    '有些步骤要点“检查”才会通过。{all} 个步骤中还有 {count} 个没有通过，这些步骤不得分：',
+    '已经做完的步骤，要打开它并点“检查”才会通过。{all} 个步骤中还有 {count} 个没有通过，这些步骤不得分：',
   handInIsLate: '已过截止时间，这次提交算迟交。',
   handInPenalty:
     '已过截止时间。截止后才通过的步骤，每迟一天扣该步骤 {percent}% 的分数。复核未通过、靠这次提交才改正的步骤也一样。',
@@ -188,6 +188,8 @@ export const classZh: ClassTexts = {
   unsentFiles: '编辑过的文件：{names}',
   unsentUse:
     '你可以继续做。这个浏览器会保存每个结果和完成时间；服务器恢复后，只要打开课程就会自动发送。请不要清除网站数据。',
+  unsentStay: '请不要刷新或关闭这个标签页。服务器恢复之前，课程无法重新加载。',
+  countsFrom: '按 {time} 计',
   unsentAdvice: '如果到截止时间服务器还没恢复，请保存作业文件并发给老师。',
   notSentYet: '已通过，尚未发送',
   arrivedLate:

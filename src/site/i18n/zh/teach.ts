@@ -345,6 +345,7 @@ export const teachZh: TeachTexts = {
   deliveryNotLaunched: '未发送：学员没有从平台打开过这份作业',
   deliveryHeld: '公布后发送',
   notDelivered: '未发送',
+  lastStepLate: '最后一步迟了 {days} 天',
   lateMark: '迟交 {days} 天',
   corrections: '本次更新更正的成绩',
   failureStands: '{before} → {after} 分。复核未通过的结果一直有效，直到之后的复核通过。',

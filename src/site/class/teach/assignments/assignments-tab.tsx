@@ -326,11 +326,11 @@ function GradeCells({
 function TimeNotes({ grade }: { readonly grade: Grade }): VNode {
   const { daysLate, extendedToMs, earnedIfAccepted, earlierHandIns, chosenHandIn, handIn } = grade;
   const count = (earlierHandIns?.length ?? 0) + Number(handIn !== null);
+  const isStepLast = handIn !== null && handIn.atMs < (grade.workedAtMs ?? 0);
+  const lateText = isStepLast ? texts.lastStepLate : texts.lateMark;
   return (
     <>
-      {0 < daysLate && (
-        <small data-trouble="true">{fill(texts.lateMark, { days: daysLate })}</small>
-      )}
+      {0 < daysLate && <small data-trouble="true">{fill(lateText, { days: daysLate })}</small>}
       {earnedIfAccepted !== undefined && <mark>{texts.doneEarlier}</mark>}
       {extendedToMs && (
         <small>{fill(texts.extendedTo, { time: shortTimeText(extendedToMs) })}</small>

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
 import { gradeIn } from '../../../../class/grades/assignment-rows.ts';
 import type { Grade } from '../../../../class/grades/grade.ts';
 import { commentLengthMax } from '../../../../class/work/work-limits.ts';
@@ -57,10 +58,17 @@ export function GradeForm({ assignment, learner, handIn, onSaved }: FormProps): 
   const grade = gradeIn(learner, assignment);
   const [stored, version] = [markIn(grade), grade?.markVersion ?? 0];
   const [draft, setDraft] = useMarkDraft(assignment.id, learner.id);
-  const shown = draft ?? {
+  const [choices, setChoices] = useState(0);
+  const choose = (chosen: MarkDraft | undefined) => {
+    setDraft(chosen);
+    setChoices(choices + 1);
+  };
+  // A field that the marker has not touched follows a colleague's change.
+  const shown = {
     points: `${stored.points ?? ''}`,
     comment: stored.comment,
     base: version,
+    ...draft,
   };
   const points = shown.points === '' ? null : Number(shown.points);
   const comment = shown.comment.trim();
@@ -81,33 +89,42 @@ export function GradeForm({ assignment, learner, handIn, onSaved }: FormProps): 
       (points ?? 0) <= max || (await ask(fill(texts.morePointsSure, { points, max }), texts.save));
     return isSure ? save : '';
   };
-  const recheck = grade?.handIn && (
-    <Action label={texts.recheck} message={() => recheckAll(assignment, [learner])} />
-  );
   return (
     <RequestForm
+      // A choice clears the refusal that asked for it.
+      key={choices}
       label={texts.save}
-      actions={
-        <>
-          {recheck}
-          <NameField />
-        </>
-      }
+      actions={<FormActions assignment={assignment} learner={learner} />}
       read={read}
     >
       {grade?.handIn?.isAfterMark && <p data-trouble="true">{texts.markIsOld}</p>}
       {isStale && (
         <NewerMark
           mark={stored}
-          onKeep={() => setDraft({ ...shown, base: version })}
-          onTake={() => setDraft(undefined)}
+          onKeep={() => choose({ ...draft, base: version })}
+          onTake={() => choose(undefined)}
         />
       )}
-      <Fields draft={shown} earned={grade?.earned ?? 0} onChange={setDraft} />
+      <Fields
+        draft={shown}
+        earned={grade?.earned ?? 0}
+        onChange={(change) => setDraft({ base: version, ...draft, ...change })}
+      />
       <small data-trouble={draft !== undefined}>
         {draft ? texts.gradeNotSaved : noteOn(stored)}
       </small>
     </RequestForm>
+  );
+}
+
+function FormActions({ assignment, learner }: Omit<WorkProps, 'view'>): VNode {
+  return (
+    <>
+      {gradeIn(learner, assignment)?.handIn && (
+        <Action label={texts.recheck} message={() => recheckAll(assignment, [learner])} />
+      )}
+      <NameField />
+    </>
   );
 }
 
@@ -155,9 +172,9 @@ function Fields({
   earned,
   onChange,
 }: {
-  readonly draft: MarkDraft;
+  readonly draft: Required<MarkDraft>;
   readonly earned: number;
-  onChange(draft: MarkDraft): void;
+  onChange(change: Partial<MarkDraft>): void;
 }): VNode {
   return (
     <div class="teach-pair">
@@ -171,7 +188,7 @@ function Fields({
           step={0.01}
           placeholder={`${earned}`}
           value={draft.points}
-          onInput={(event) => onChange({ ...draft, points: event.currentTarget.value })}
+          onInput={(event) => onChange({ points: event.currentTarget.value })}
         />
       </label>
       <label>
@@ -182,7 +199,7 @@ function Fields({
           maxLength={commentLengthMax}
           placeholder={texts.commentUse}
           value={draft.comment}
-          onInput={(event) => onChange({ ...draft, comment: event.currentTarget.value })}
+          onInput={(event) => onChange({ comment: event.currentTarget.value })}
         />
       </label>
     </div>

@@ -2,10 +2,10 @@ import { useState } from 'preact/hooks';
 import { storageName } from '../../../site-url.ts';
 import { readJsonItem, storeItem } from '../../../work/stored-item.ts';
 
-/** What a marker has typed and not saved. `base` is the version of the mark that the form showed then. */
+/** The fields that a marker has changed and not saved. `base` is the version of the mark that the form showed then. */
 export interface MarkDraft {
-  readonly points: string;
-  readonly comment: string;
+  readonly points?: string;
+  readonly comment?: string;
   readonly base: number;
 }
 
@@ -13,7 +13,7 @@ export interface MarkDraft {
 const inMemory = new Map<string, MarkDraft | undefined>();
 
 function isDraft(value: unknown): value is MarkDraft {
-  const { points, comment, base } = (value ?? {}) as Partial<MarkDraft>;
+  const { points = '', comment = '', base } = (value ?? {}) as Partial<MarkDraft>;
   return typeof points === 'string' && typeof comment === 'string' && typeof base === 'number';
 }
 
