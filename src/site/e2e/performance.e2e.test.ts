@@ -134,4 +134,11 @@ test('on plain http, runs are compared, searched for their limit, pasted and exp
   // The recorded totals equal those that the tool has printed.
   expect(rows.slice(0, 2)).toEqual(rows.slice(2, 4));
   expect(rows.map((row) => Number.parseInt(row, 10))).toEqual([3000, 3000, 3000, 3000, 6000]);
+
+  await pane.getByRole('button', { name: 'Run 2', exact: true }).click();
+  await page.getByRole('button', { name: 'Repeat', exact: true }).click();
+  await expect
+    .poll(() => exec(`kafka-get-offsets.sh ${server} --topic load`), { timeout: 60_000 })
+    .toBe('load:0:9000\n');
+  await expect.poll(() => pane.locator('tbody tr').count()).toBe(6);
 });

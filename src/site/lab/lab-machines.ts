@@ -49,6 +49,7 @@ export class LabMachines {
     this.#view = view;
     this.#saving = new LabSaving({
       lesson: context.lesson,
+      hasTestData: context.lesson.lab.steps.some(({ show }) => show?.includes('performance')),
       slot: () => this.#slot.id,
       setSlot: (id) => (this.#slot = { id, others: [] }),
       switchTo: (other) => this.switchTo(other),

@@ -58,9 +58,10 @@ function AddPane({ panes, context, text, close, onFailure }: MenuProps): VNode {
     ...lesson.lab.machines.map((machine) => ({
       name: panes.terminals.freeId(machine),
       label: fill(strings.newTerminalOn, { machine }),
+      use: undefined,
     })),
-    { name: 'files', label: strings.files },
-    ...panels.map((name) => ({ name, label: titleOf(name, strings) })),
+    { name: 'files', label: strings.files, use: text.filesUse },
+    ...panels.map((name) => ({ name, label: titleOf(name, strings), use: text[`${name}Use`] })),
   ];
   const drawTopic = (event: SubmitEvent & { currentTarget: HTMLFormElement }) => {
     event.preventDefault();
@@ -70,9 +71,9 @@ function AddPane({ panes, context, text, close, onFailure }: MenuProps): VNode {
   };
   return (
     <div class="lab-menu">
-      {choices.map(({ name, label }) => (
-        <Button key={name} onClick={() => reveal(name)}>
-          {label}
+      {choices.map(({ name, label, use }) => (
+        <Button key={name} aria-description={use} onClick={() => reveal(name)}>
+          {label} <small aria-hidden="true">{use}</small>
         </Button>
       ))}
       <form onSubmit={drawTopic}>

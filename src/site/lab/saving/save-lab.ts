@@ -20,6 +20,8 @@ import { type SavedScreens, saveScreens } from './saved-screens.ts';
 
 interface SavingLab {
   readonly lesson: LessonVersion;
+  /** The lesson fills its topics with a perf tool's records, which nobody misses. */
+  readonly hasTestData: boolean;
   readonly slot: () => string;
   /** Makes later starts of the machines use this slot. */
   readonly setSlot: (slot: string) => void;
@@ -168,7 +170,7 @@ export class LabSaving implements HeldLab {
         .filter((name) => !name.startsWith(scratchPrefix))
         .join(', ');
       this.#withdrawSizeNote();
-      if (partitions === '') return;
+      if (partitions === '' || this.#lab.hasTestData) return;
       this.#withdrawSizeNote = notes.show({ text: fill(text.tooLarge, { partitions }) });
       return;
     }

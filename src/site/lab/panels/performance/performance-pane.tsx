@@ -1,7 +1,8 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { runsToSpreadsheet } from '../../../../course/model/perf/runs-csv.ts';
+import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import { ask } from '../../../frame/ask.ts';
@@ -14,6 +15,7 @@ import { formatNumber, text } from './format.ts';
 import { LimitFinder } from './limit-finder.ts';
 import { PasteForm } from './paste-form.tsx';
 import './performance.css';
+import { repeatRun } from './repeat-run.ts';
 import { CurveChart, TimeCharts } from './run-charts.tsx';
 import { idOf, RunList } from './run-list.ts';
 import { RunTable } from './run-table.tsx';
@@ -22,6 +24,7 @@ import { CurveVerdict, RunVerdict } from './verdict.tsx';
 interface Performance {
   readonly runs: RunList;
   readonly finder: LimitFinder;
+  readonly sandbox: Sandbox;
   /** A run without a curve is drawn over time in either view. */
   readonly view: Signal<'time' | 'curve' | 'paste'>;
 }
@@ -30,7 +33,7 @@ interface Performance {
 export function openPanel({ sandbox, lessonId, strings }: PanelContext): Pane {
   const runs = new RunList(lessonId);
   const finder = new LimitFinder(sandbox, runs);
-  const pane: Performance = { runs, finder, view: signal('curve') };
+  const pane: Performance = { runs, finder, sandbox, view: signal('curve') };
   const actions = () => <Actions {...pane} />;
   const dispose = () => {
     finder.stop();
@@ -40,7 +43,22 @@ export function openPanel({ sandbox, lessonId, strings }: PanelContext): Pane {
   return viewPane(description, (isSeen) => <PerformanceView {...pane} isSeen={isSeen} />);
 }
 
-function Actions({ runs, finder, view }: Performance): VNode {
+function RepeatButton({ runs, finder, sandbox }: Performance): VNode {
+  const [isBusy, setBusy] = useState(false);
+  const repeat = async () => {
+    setBusy(true);
+    finder.problem.value = await repeatRun(sandbox, runs.selected).catch(String);
+    setBusy(false);
+  };
+  return (
+    <Button isEnabled={!isBusy && finder.status.value === undefined} onClick={repeat}>
+      {text.repeatRun}
+    </Button>
+  );
+}
+
+function Actions(pane: Performance): VNode {
+  const { runs, finder, view } = pane;
   const [all, run] = [runs.all.value, runs.selected];
   const { records, recordsWanted } = run ?? {};
   const progress = fill(text.progress, {
@@ -61,6 +79,7 @@ function Actions({ runs, finder, view }: Performance): VNode {
           <progress value={records} max={recordsWanted} /> {progress}
         </label>
       )}
+      {isEnabled && <RepeatButton {...pane} />}
       <Button title={text.findLimitHint} onClick={isSearching ? () => finder.stop() : search}>
         {isSearching ? text.stop : text.findLimit}
       </Button>
