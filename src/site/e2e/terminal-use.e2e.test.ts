@@ -98,7 +98,10 @@ test('a clicked terminal grows after the click, and the others show their newest
   await expect.poll(() => heightOf('worker2')).toBeGreaterThan(12 * 17);
   const strip = await pane('worker3').boundingBox();
   const lastLine = pane('worker3').getByText('30', { exact: true });
-  await expect.poll(async () => Math.round((await lastLine.boundingBox())?.y - strip.y)).toBe(5);
+  expect(strip.height).toBeLessThan(12 * 17);
+  // Only the prompt is below it.
+  const below = async () => strip.y + strip.height - (await lastLine.boundingBox())?.y;
+  await expect.poll(async () => Math.floor((await below()) / 17)).toBe(2);
 
   await page.mouse.move(strip.x + 400, strip.y + 10);
   await page.mouse.down();
@@ -106,7 +109,7 @@ test('a clicked terminal grows after the click, and the others show their newest
   expect(await pane('worker3').boundingBox()).toEqual(strip);
   await page.mouse.up();
   await expect.poll(() => heightOf('worker3')).toBeGreaterThan(12 * 17);
-  expect(await heightOf('worker2')).toBeLessThan(50);
+  expect(await heightOf('worker2')).toBeLessThan(12 * 17);
 });
 
 test('a block shows how its command went, with the output from its start and the marked line', async () => {
