@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import { nodeShimsForEsbuild } from './node-shims.ts';
 
-const isNodeRuntime = (path: string) => /[\\/]src[\\/]runtime[\\/]nodejs[\\/]/.test(path);
+const isNodeRuntime = (path: string) => /[\\/]src[\\/]lab[\\/]runtime[\\/]nodejs[\\/]/.test(path);
 
 /** The rest of the worker imports these modules too, and each must exist once. */
 const leaveSharedModules: Plugin = {

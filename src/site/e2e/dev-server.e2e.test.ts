@@ -36,6 +36,7 @@ test('a lab runs on the development server, also a program with kafkajs', async 
     await page.evaluate(`lab.files.write('worker1', '/tmp/a.js', ${JSON.stringify(program)})`);
     expect(await page.evaluate('lab.exec("node /tmp/a.js")')).toMatchObject({
       stdout: 'localhost\n',
+      stderr: '',
     });
     expect(errors).not.toContain('dependency scan');
   } finally {

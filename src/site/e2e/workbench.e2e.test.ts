@@ -4,6 +4,7 @@ import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { answer } from '../../testing/browser/questions.ts';
+import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 const lesson = '/zh/00-start/01-first-message/';
 const viewport = { width: 1366, height: 650 };
@@ -50,9 +51,11 @@ test('rereading a passed step leaves the panes alone, and a reset returns to the
   const { page, context } = await openAtStep('read');
   await page.evaluate('lab.catchUp("read")');
   await page.getByTitle('关闭 演示').click({ scroll: 'none' });
+  await pressInStep(page.locator('#broker lesson-step'), 'check');
+  await page.locator('#broker lesson-step[data-passed]').waitFor();
   await page.locator('#read [data-action="run"]').first().click();
   await page.locator('#read [data-state="running"]').waitFor();
-  await page.locator('#broker lesson-step[data-passed]').waitFor();
+  await page.locator('#read lesson-step[data-current]').waitFor();
 
   await page.clock.install();
   await page.locator('#broker').evaluate((step) => step.scrollIntoView({ behavior: 'instant' }));

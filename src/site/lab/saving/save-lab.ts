@@ -20,7 +20,7 @@ import { type SavedScreens, saveScreens } from './saved-screens.ts';
 
 interface SavingLab {
   readonly lesson: LessonVersion;
-  /** The lesson fills its topics with a perf tool's records, which nobody misses. */
+  /** The lesson fills its topics with a perf tool's generated records. */
   readonly hasTestData: boolean;
   readonly slot: () => string;
   /** Makes later starts of the machines use this slot. */
