@@ -75,6 +75,8 @@ async function buildIntegration(): Promise<void> {
     format: 'esm',
     outExtension: { '.js': '.mjs' },
     external: peers,
+    minifyIdentifiers: true,
+    keepNames: true,
     banner: requireBanner,
     mainFields: ['module', 'main'],
   };

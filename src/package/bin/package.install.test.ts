@@ -131,7 +131,9 @@ test('the manual’s tests pass under node:test, vitest and jest, and the packag
   other.write({
     ...examples,
     'upper.test.js': streamsUnderJest,
-    'vitest.test.mjs': examples['order.test.mjs'].replace('node:test', 'vitest'),
+    'vitest.test.mjs': examples['order.test.mjs']
+      .replace('node:test', 'vitest')
+      .replace('t.after', 't.onTestFinished'),
     'types.mts':
       "export * from 'brokerlab/kafka'; export * from 'brokerlab/streams'; export { default } from 'brokerlab/astro';",
     'types.cts':

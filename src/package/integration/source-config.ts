@@ -37,7 +37,13 @@ export function sourceConfig(): UserConfig {
     worker: {
       format: 'es',
       plugins: () => [nodeShimsForVite, labTypes, workerEntriesStayAlone, ofWorkers],
-      rolldownOptions: { output: { codeSplitting: { groups: workerChunks } } },
+      rolldownOptions: {
+        output: {
+          codeSplitting: { groups: workerChunks },
+          // The page's pattern, so that a file that both use is stored once.
+          assetFileNames: '_astro/[name].[hash][extname]',
+        },
+      },
     },
     // A worker finds its files below any base path.
     experimental: {
