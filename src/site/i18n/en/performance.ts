@@ -70,8 +70,6 @@ export const en = {
   findLimitHint: 'Repeats the selected producer run at rising rates, on a scratch topic',
   needsRun: 'Select a producer run from this lab first. Find the limit repeats it at rising rates.',
   repeatRun: 'Repeat',
-  needsFinishedRun: 'Select a run that has finished in this lab.',
-  repeatFailed: 'The test failed: {reason}',
   needsQuiet: 'Wait for the running test to finish. Two tests would slow each other down.',
   stop: 'Stop',
   stopping: 'Stopping after this step …',

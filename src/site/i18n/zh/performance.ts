@@ -58,8 +58,6 @@ export const zh: typeof en = {
   findLimitHint: '在临时主题上，以逐步提高的速率重复选中的生产者测试',
   needsRun: '请先选中一次在本实验里运行的生产者测试。“寻找极限”会以逐步提高的速率重复它。',
   repeatRun: '再测一次',
-  needsFinishedRun: '请先选择一次在本实验中跑完的测试。',
-  repeatFailed: '测试失败：{reason}',
   needsQuiet: '请等正在进行的测试结束，两个测试同时运行会互相拖慢。',
   stop: '停止',
   stopping: '这一档测完后停止……',

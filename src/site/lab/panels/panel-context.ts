@@ -14,6 +14,8 @@ export interface PanelContext {
   readonly pageUrl: string;
   /** What the lesson's timeline is about. */
   readonly timelineSubject: TimelineSubject;
+  /** Types a command into a free terminal of a machine. */
+  runCommand(machine: string, command: string): void;
   /** Shows a line of a file in the editor. */
   openLine(machine: string, path: string, line: number): void;
 }

@@ -185,6 +185,10 @@ export class LabPanes {
       text: textsIn(panelTexts, lang),
       pageUrl: this.#follower.page ?? lab.preview ?? `http://${lab.machines[0]}:8080/`,
       timelineSubject: lab.timeline ?? 'all',
+      runCommand: (machine, command) =>
+        void this.terminals
+          .run({ machine, terminal: 1, command, ifBusy: 'elsewhere', takesFocus: false })
+          .catch(this.#options.onFailure),
       openLine: (machine, path, line) => void this.openFile(machine, path, { line }),
     };
     return await openPanel(name, panel);

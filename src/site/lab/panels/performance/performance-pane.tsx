@@ -1,8 +1,8 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
+import { commandLine } from '../../../../course/model/perf/run-recording.ts';
 import { runsToSpreadsheet } from '../../../../course/model/perf/runs-csv.ts';
-import type { Sandbox } from '../../../../lab/runtime/provider.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
 import { ask } from '../../../frame/ask.ts';
@@ -15,7 +15,7 @@ import { formatNumber, text } from './format.ts';
 import { LimitFinder } from './limit-finder.ts';
 import { PasteForm } from './paste-form.tsx';
 import './performance.css';
-import { repeatRun } from './repeat-run.ts';
+import { liveRuns } from '../../run-recorder.ts';
 import { CurveChart, TimeCharts } from './run-charts.tsx';
 import { idOf, RunList } from './run-list.ts';
 import { RunTable } from './run-table.tsx';
@@ -24,16 +24,16 @@ import { CurveVerdict, RunVerdict } from './verdict.tsx';
 interface Performance {
   readonly runs: RunList;
   readonly finder: LimitFinder;
-  readonly sandbox: Sandbox;
+  readonly runCommand: PanelContext['runCommand'];
   /** A run without a curve is drawn over time in either view. */
   readonly view: Signal<'time' | 'curve' | 'paste'>;
 }
 
 /** Draws the lab's perf tests while they run, compares them, and says what limited each. */
-export function openPanel({ sandbox, lessonId, strings }: PanelContext): Pane {
+export function openPanel({ sandbox, lessonId, strings, runCommand }: PanelContext): Pane {
   const runs = new RunList(lessonId);
   const finder = new LimitFinder(sandbox, runs);
-  const pane: Performance = { runs, finder, sandbox, view: signal('curve') };
+  const pane: Performance = { runs, finder, runCommand, view: signal('curve') };
   const actions = () => <Actions {...pane} />;
   const dispose = () => {
     finder.stop();
@@ -43,15 +43,16 @@ export function openPanel({ sandbox, lessonId, strings }: PanelContext): Pane {
   return viewPane(description, (isSeen) => <PerformanceView {...pane} isSeen={isSeen} />);
 }
 
-function RepeatButton({ runs, finder, sandbox }: Performance): VNode {
-  const [isBusy, setBusy] = useState(false);
-  const repeat = async () => {
-    setBusy(true);
-    finder.problem.value = await repeatRun(sandbox, runs.selected).catch(String);
-    setBusy(false);
-  };
+/** Runs the selected test again, in the directory where it ran. */
+function RepeatButton({ runs, finder, runCommand }: Performance): VNode | null {
+  const process = runs.selected?.process;
+  if (process === undefined) return null;
+  const { machine, cwd, command } = process;
+  const repeat = () =>
+    runCommand(machine, `(${commandLine(['cd', cwd])} && ${commandLine(command)})`);
+  const isQuiet = liveRuns.value.length === 0 && finder.status.value === undefined;
   return (
-    <Button isEnabled={!isBusy && finder.status.value === undefined} onClick={repeat}>
+    <Button isEnabled={isQuiet} title={isQuiet ? undefined : text.needsQuiet} onClick={repeat}>
       {text.repeatRun}
     </Button>
   );
@@ -79,7 +80,7 @@ function Actions(pane: Performance): VNode {
           <progress value={records} max={recordsWanted} /> {progress}
         </label>
       )}
-      {isEnabled && <RepeatButton {...pane} />}
+      <RepeatButton {...pane} />
       <Button title={text.findLimitHint} onClick={isSearching ? () => finder.stop() : search}>
         {isSearching ? text.stop : text.findLimit}
       </Button>
