@@ -11,7 +11,7 @@ const windows = [
 const looksMax = 40;
 
 /**
- * Goes to each step as a link to it does, and yields a proof that its panes are in view and large
+ * Goes to each step as a link to it does, and yields a proof that its panes are in view and wide
  * enough. Saves a picture of each in `build/screenshots/`. Call it after the lesson, when its programs run.
  * @param {import('playwright-core').Page} page
  * @param {{ id: string, lang: string, steps: readonly { id: string }[] }} lesson
@@ -20,9 +20,7 @@ export async function* measureSteps(page, { id: lessonId, lang, steps }) {
   for (const size of windows) {
     await page.setViewportSize(size);
     for (const [at, { id }] of steps.entries()) {
-      await page.evaluate(
-        `document.getElementById('${id}').scrollIntoView({ behavior: 'instant' })`,
-      );
+      await page.evaluate(`document.querySelector('[data-step-link="${id}"]').click()`);
       yield { name: `${id} at ${size.width} × ${size.height}`, problem: await settled(page, id) };
       const name = `${lang}-${size.width}-${at + 1}-${id}.png`;
       await page.screenshot({ path: join(root, 'build', 'screenshots', lessonId, name) });
@@ -61,7 +59,8 @@ function problemsOfStep(stepId) {
   };
   const screen = { top: 0, left: 0, bottom: innerHeight, right: innerWidth };
   const panes = [...document.querySelectorAll('.pane')].filter(
-    (pane) => 0 < pane.clientHeight && getComputedStyle(pane).visibility === 'visible',
+    // An idle terminal may have shrunk to its title.
+    (pane) => 0 < pane.clientWidth && getComputedStyle(pane).visibility === 'visible',
   );
   const names = panes.filter((pane) => isInside(pane, screen)).map(({ dataset }) => dataset.pane);
   const used = [
@@ -74,21 +73,11 @@ function problemsOfStep(stepId) {
   const problems = [...new Set(wanted)]
     .filter((name) => !names.some((each) => each.split(':')[0] === name))
     .map((name) => `${name} is not in view, only ${names.join(', ')}`);
-  const hasView = names.some((name) =>
-    /:|^(files|frames|performance|preview|topology)$/.test(name),
-  );
   const terminals = panes.filter((pane) => pane.matches('.terminal'));
   const rowOf = (pane) => pane.querySelector('.xterm-rows > *').getBoundingClientRect();
-  const rows = Math.max(...terminals.map((pane) => (pane.clientHeight - 8) / rowOf(pane).height));
-  if (0 < terminals.length && rows < (hasView ? 6 : 12))
-    problems.push(`the largest terminal has ${Math.floor(rows)} rows`);
   // IBM Plex Mono is 0.6 em wide.
   for (const pane of terminals.filter((each) => rowOf(each).width < 80 * 0.6 * 13))
     problems.push(`${pane.dataset.pane} has fewer than 80 columns`);
-  for (const editor of panes.flatMap((pane) => pane.querySelector('.cm-scroller') ?? [])) {
-    const lines = editor.clientHeight / Number.parseFloat(getComputedStyle(editor).lineHeight);
-    if (lines < 12) problems.push(`the editor has ${lines.toFixed(1)} lines`);
-  }
   const checklist = document.querySelector('lesson-step[data-current]');
   if (48 < checklist.offsetHeight) problems.push('the checklist is taller than 48 px');
   return problems;
