@@ -85,7 +85,7 @@ export const submittedVersionSchema = z.strictObject({
   digest: z.string().optional(),
 });
 
-/** Who has saved a mark, and for which submission. The role is the connection's. The name is what the marker typed. */
+/** A mark's author and submission. The server sets the role from the connection, and the author types the name. */
 export const markerSchema = z.strictObject({
   name: z.string(),
   isAssistant: z.boolean(),

@@ -250,6 +250,7 @@ class Membership {
     this.assignments.value = known.assignments;
     this.grades.value = known.grades;
     this.nowMs.value = stampNow()?.doneAtMs ?? Date.now();
+    this.#serverAheadMs = this.nowMs.value - Date.now();
     loadTitles();
   }
 
