@@ -240,7 +240,7 @@ export class Classes implements ClassHost {
       // Other servers remove a dead member by this id. A server that restarts replaces its old membership.
       'group.instance.id': instanceIdOf(url),
     };
-    const consumer = new Consumer(this.#ports, properties, [this.#assignor]);
+    const consumer = new Consumer(this.#ports, properties, { assignors: [this.#assignor] });
     this.#consumer = consumer;
     this.#watch = watchServers(this.#ports, {
       servers: () => this.servers.filter((server) => server !== url),

@@ -75,9 +75,10 @@ export class StreamThread {
     this.#executor = new TaskExecutor(host);
     this.#clients = threadClients(name, settings, options);
     this.slot = options.slot;
-    this.#consumer = new Consumer(host, this.#clients.consumer, [
-      taskAssignor(topics, options.metadata, settings.standbyReplicas),
-    ]);
+    this.#consumer = new Consumer(host, this.#clients.consumer, {
+      assignors: [taskAssignor(topics, options.metadata, settings.standbyReplicas)],
+      pollsOldestFirst: true,
+    });
     this.#collector = this.#newCollector();
     this.#committedAtMs = host.clock.monotonicMs();
     this.#environment = {

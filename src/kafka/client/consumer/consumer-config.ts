@@ -22,6 +22,8 @@ export interface ConsumerConfig extends CommonConfig {
   readonly fetchMaxWaitMs: number;
   readonly maxPartitionFetchBytes: number;
   readonly maxPollRecords: number;
+  /** Not a setting of Kafka. If true, a poll starts with the partition that is furthest behind in time. */
+  readonly pollsOldestFirst: boolean;
   readonly maxPollIntervalMs: number;
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
@@ -54,6 +56,7 @@ export function readConsumerConfig(properties: ClientProperties): ConsumerConfig
     fetchMaxWaitMs: reader.integer('fetch.max.wait.ms', 500, 0),
     maxPartitionFetchBytes: reader.integer('max.partition.fetch.bytes', 1_048_576, 0),
     maxPollRecords: reader.integer('max.poll.records', 500, 1),
+    pollsOldestFirst: false,
     maxPollIntervalMs: reader.integer('max.poll.interval.ms', 300_000, 1),
     sessionTimeoutMs: reader.integer('session.timeout.ms', 45_000),
     heartbeatIntervalMs: reader.integer('heartbeat.interval.ms', 3000),

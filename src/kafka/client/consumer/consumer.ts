@@ -13,7 +13,6 @@ import {
 import type { Metric } from '../connection/sampled-stat.ts';
 import { formatTopicPartition, type TopicPartition } from '../connection/topic-partition.ts';
 import { warnOfUnusedSettings } from '../connection/unused-settings.ts';
-import type { Assignor } from './assignors.ts';
 import { type ConsumerConfig, readConsumerConfig } from './consumer-config.ts';
 import { ConsumerMembership } from './consumer-membership.ts';
 import type { PartitionRecords, RebalanceListener } from './consumer-types.ts';
@@ -53,11 +52,14 @@ export class Consumer {
   #turnStartMs = 0;
   #isClosed = false;
 
-  /** Creates a consumer. `assignors` overrides `partition.assignment.strategy`. Throws ConfigError. */
-  constructor(ports: ClientPorts, properties: ClientProperties, assignors?: readonly Assignor[]) {
-    const read = readConsumerConfig(properties);
+  /** Creates a consumer. `overrides` take precedence over the properties. Throws ConfigError. */
+  constructor(
+    ports: ClientPorts,
+    properties: ClientProperties,
+    overrides?: Partial<ConsumerConfig>,
+  ) {
+    const config = { ...readConsumerConfig(properties), ...overrides };
     warnOfUnusedSettings(ports, 'consumer', properties);
-    const config = assignors === undefined ? read : { ...read, assignors };
     this.config = config;
     this.#ports = ports;
     const group = config.groupId === undefined ? '' : `, groupId=${config.groupId}`;

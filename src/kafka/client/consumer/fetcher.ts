@@ -85,7 +85,7 @@ export class Fetcher {
     this.#recycleConsumed();
     const collected: PartitionRecords[] = [];
     let left = this.#config.maxPollRecords;
-    for (const partition of this.#subscriptions.partitions) {
+    for (const partition of this.#inPollOrder()) {
       if (left === 0) break;
       if (partition.isPaused) continue;
       const part = this.#takeFrom(partition, left);
@@ -94,6 +94,12 @@ export class Fetcher {
       left -= part.records.length;
     }
     return collected;
+  }
+
+  #inPollOrder(): readonly ConsumedPartition[] {
+    const { partitions } = this.#subscriptions;
+    if (!this.#config.pollsOldestFirst) return partitions;
+    return partitions.toSorted((a, b) => a.timestamp - b.timestamp);
   }
 
   /** The partitions of one response share its buffer. */
@@ -113,7 +119,9 @@ export class Fetcher {
     partition.leaderEpoch = fetched.leaderEpoch;
     if (fetched.isDone) partition.fetched = undefined;
     if (fetched.isDone && this.#client.ports.dropsRecords) this.#consumed.push(fetched.bytes);
-    if (records.length === 0) return undefined;
+    const last = records.at(-1);
+    if (last === undefined) return undefined;
+    partition.timestamp = last.timestamp;
     this.metrics.consumed(records.length);
     const { timestampType } = fetched;
     return { topic, partition: partition.partition, timestampType, records };

@@ -12,6 +12,8 @@ export interface ConsumedPartition extends TopicPartition {
   endOffset: number | undefined;
   /** The leader epoch of the record before `position`. A commit names it. -1 means unknown (KIP-320). */
   leaderEpoch: number;
+  /** The timestamp of the last record that a poll has returned. -1 before the first. */
+  timestamp: number;
   /** Where to start without a position. Undefined means the committed offset. */
   reset: ResetStrategy | undefined;
   isPaused: boolean;
@@ -70,6 +72,7 @@ function newPartition(topic: string, partition: number): ConsumedPartition {
     position: undefined,
     endOffset: undefined,
     leaderEpoch: -1,
+    timestamp: -1,
     reset: undefined,
     isPaused: false,
     isFetching: false,
