@@ -3,7 +3,7 @@ const MULTIPLIER = 0x5bd1e995;
 
 /** Returns Kafka's 32-bit murmur2 hash of a key as a signed int, as in Java. */
 export function murmur2(bytes: Uint8Array): number {
-  const length = bytes.byteLength;
+  const length = bytes.length | 0;
   let hash = SEED ^ length;
   let i = 0;
   for (const last = length - 4; i <= last; i += 4) {

@@ -63,8 +63,11 @@ export class TimeWindows {
   windowsFor(timestamp: number): readonly Window[] {
     const { sizeMs, advanceMs } = this;
     const earliest = Math.max(0, timestamp - sizeMs + advanceMs);
-    const windows: Window[] = [];
-    for (let start = earliest - (earliest % advanceMs); start <= timestamp; start += advanceMs) {
+    const firstMs = earliest - (earliest % advanceMs);
+    if (timestamp < firstMs) return [];
+    // An empty array would grow to 17 places, and most records have one window.
+    const windows = [new Window(firstMs, firstMs + sizeMs)];
+    for (let start = firstMs + advanceMs; start <= timestamp; start += advanceMs) {
       windows.push(new Window(start, start + sizeMs));
     }
     return windows;

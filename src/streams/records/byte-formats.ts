@@ -5,12 +5,28 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 /** Up to this length, a loop is several times faster than TextEncoder. */
 const shortTextLength = 64;
+const reusedLengthMax = 64;
+
+/** Returns an array of this length, which the caller fills completely. */
+export type Allocate = (length: number) => Uint8Array;
+
+export const newBytes: Allocate = (length) => new Uint8Array(length);
+
+/** Returns the same array for each short length, so its content is valid only until the next call. */
+export function reusedBytes(): Allocate {
+  const byLength = new Array<Uint8Array | undefined>(reusedLengthMax + 1).fill(undefined);
+  return (length) => {
+    if (reusedLengthMax < length) return new Uint8Array(length);
+    byLength[length] ??= new Uint8Array(length);
+    return byLength[length];
+  };
+}
 
 /** Encodes text as UTF-8. */
-export function encodeText(text: string): Uint8Array {
+export function encodeText(text: string, allocate = newBytes): Uint8Array {
   const { length } = text;
   if (shortTextLength < length) return encoder.encode(text);
-  const bytes = new Uint8Array(length);
+  const bytes = allocate(length);
   for (let i = 0; i < length; i++) {
     const code = text.charCodeAt(i);
     if (0x7f < code) return encoder.encode(text);

@@ -1,4 +1,11 @@
-import { decodeText, encodeText, readInt64, writeInt64 } from './byte-formats.ts';
+import {
+  decodeText,
+  encodeText,
+  newBytes,
+  readInt64,
+  reusedBytes,
+  writeInt64,
+} from './byte-formats.ts';
 import { parseExactJson, stringifyExactJson, withBigInts } from './exact-json.ts';
 import {
   type AsyncDeserializer,
@@ -46,11 +53,11 @@ function viewOf(serde: string, bytes: Uint8Array, size: number): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, size);
 }
 
-const stringSerde = serdeOf<string>(
-  'String',
-  (text) => (typeof text === 'string' ? encodeText(text) : refuse('String', 'text', text)),
-  decodeText,
-);
+function writeString(text: string, allocate = newBytes): Uint8Array {
+  return typeof text === 'string' ? encodeText(text, allocate) : refuse('String', 'text', text);
+}
+
+const stringSerde = serdeOf<string>('String', (text) => writeString(text), decodeText);
 
 /** The bytes of `Serdes.Long()`, for formats that have more than the number. */
 export const longFormat = {
@@ -71,8 +78,8 @@ export const longFormat = {
   },
 };
 
-function writeLong(value: number): Uint8Array {
-  const bytes = new Uint8Array(longFormat.sizeBytes);
+function writeLong(value: number, allocate = newBytes): Uint8Array {
+  const bytes = allocate(longFormat.sizeBytes);
   longFormat.write(bytes, 0, value);
   return bytes;
 }
@@ -230,11 +237,28 @@ function serdeFrom<T>(
   return { serializer: () => serializer, deserializer: () => deserializer };
 }
 
-const longSerde = serdeOf<number>('Long', writeLong, readLong);
+const longSerde = serdeOf<number>('Long', (value) => writeLong(value), readLong);
 const integerSerde = intSerde('Integer', 4);
 const shortSerde = intSerde('Short', 2);
 const doubleSerde = floatSerde('Double', 8);
 const floatSerde4 = floatSerde('Float', 4);
+
+/**
+ * Returns an equivalent serializer for a caller that is done with each result before it asks for the
+ * next. Those for strings and longs then reuse their arrays.
+ */
+export function reusingArrays(serializer: AsyncSerializer<unknown>): AsyncSerializer<unknown> {
+  const allocate = reusedBytes();
+  if (serializer === stringSerde().serializer())
+    return {
+      serialize: (_topic, text) => (text === null ? null : writeString(text as string, allocate)),
+    };
+  if (serializer === longSerde().serializer())
+    return {
+      serialize: (_topic, value) => (value === null ? null : writeLong(value as number, allocate)),
+    };
+  return serializer;
+}
 
 /** Kafka's serdes under their Java names, and one for JSON. */
 export const Serdes = {

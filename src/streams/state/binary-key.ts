@@ -1,4 +1,4 @@
-import { codesByLength } from '../records/byte-formats.ts';
+import { codesByLength, newBytes } from '../records/byte-formats.ts';
 
 /**
  * A serialized key as a string with one character per byte. Such strings work as map keys and sort
@@ -21,8 +21,8 @@ export function binaryKeyAt(bytes: Uint8Array, start: number, length: number): B
   return key;
 }
 
-export function toBytes(key: BinaryKey): Uint8Array {
-  const bytes = new Uint8Array(key.length);
+export function toBytes(key: BinaryKey, allocate = newBytes): Uint8Array {
+  const bytes = allocate(key.length);
   for (let i = 0; i < key.length; i++) bytes[i] = key.charCodeAt(i);
   return bytes;
 }

@@ -1,10 +1,10 @@
 import type { BinaryKey } from './binary-key.ts';
 
-/** The serialized entries of a store. */
+/** The serialized entries of a store. A key may be given in two parts, because joining them is slow. */
 export interface BytesMemory {
-  get(key: BinaryKey): Uint8Array | null;
-  /** A null value deletes the key. */
-  put(key: BinaryKey, value: Uint8Array | null): void;
+  get(key: BinaryKey, suffix?: BinaryKey): Uint8Array | null;
+  /** Stores a copy of the value. Null deletes the key. */
+  put(key: BinaryKey, value: Uint8Array | null, suffix?: BinaryKey): void;
   clear(): void;
 }
 
@@ -23,7 +23,8 @@ export interface WindowedEntry {
 
 /**
  * The serialized entries of a window or session store. A key consists of the record's key (the
- * base) and a suffix of fixed length. The suffix starts with the entry's time.
+ * base) and a suffix of fixed length. The suffix starts with the entry's time. A key in two parts must
+ * be split there.
  */
 export interface WindowedBytes extends BytesMemory {
   /** Returns the entries of one base from one time to another, both inclusive, sorted by suffix. */

@@ -1,3 +1,4 @@
+import { reusedBytes } from '../records/byte-formats.ts';
 import { type Headers, noHeaders } from '../records/headers.ts';
 import type { RecordContext } from '../records/record-context.ts';
 import { ValueSlab } from './value-slab.ts';
@@ -25,7 +26,8 @@ const fieldCount = 7;
 
 /**
  * The entries of a cache, in rows that are used again. Entries live long enough to reach V8's old
- * generation. As objects, they would fill it with several times their size in garbage.
+ * generation. As objects, they would fill it with several times their size in garbage. The arrays that
+ * `valueAt` and `take` return are valid until the next call of either.
  */
 export class CachedUpdates {
   readonly #values = new ValueSlab();
@@ -34,6 +36,8 @@ export class CachedUpdates {
   readonly #headers: Headers[] = [];
   readonly #freeRows: number[] = [];
   #updateCount = 0;
+  readonly #valueBytes = reusedBytes();
+  readonly #beforeBytes = reusedBytes();
 
   /** Returns the row of a new entry. `update` must follow. */
   add(before: Uint8Array | null): number {
@@ -63,7 +67,7 @@ export class CachedUpdates {
   }
 
   valueAt(row: number): Uint8Array | null {
-    return this.#values.getOrNull(this.#read(row, Field.value) | 0);
+    return this.#values.getOrNull(this.#read(row, Field.value) | 0, this.#valueBytes);
   }
 
   sizeOf(row: number): number {
@@ -86,8 +90,9 @@ export class CachedUpdates {
     };
     this.#headers[row] = noHeaders;
     this.#freeRows.push(row);
-    const value = this.#values.take(this.#read(row, Field.value) | 0);
-    return { value, before: this.#values.take(this.#read(row, Field.before) | 0), context };
+    const value = this.#values.take(this.#read(row, Field.value) | 0, this.#valueBytes);
+    const before = this.#values.take(this.#read(row, Field.before) | 0, this.#beforeBytes);
+    return { value, before, context };
   }
 
   #read(row: number, field: number): number {

@@ -21,7 +21,9 @@ export class DiskBytes implements KeyValueBytes {
   /** The changes that were written last. Their keys are likely to be read again. */
   #written = { slots: new SortedMap(), values: new ValueSlab() };
   /** An aggregation reads a key, and its cache reads it again. */
-  #lastRead: { readonly key: BinaryKey; readonly value: Uint8Array | null } | undefined;
+  #lastRead:
+    | { readonly key: BinaryKey; readonly suffix: BinaryKey; readonly value: Uint8Array | null }
+    | undefined;
 
   constructor(database: StateDatabase, store: string) {
     this.#database = database;
@@ -40,18 +42,19 @@ export class DiskBytes implements KeyValueBytes {
     return this.#keyBytes + this.#values.sizeBytes;
   }
 
-  get(key: BinaryKey): Uint8Array | null {
-    const slot = this.#changes.get(key);
+  get(key: BinaryKey, suffix = ''): Uint8Array | null {
+    const slot = this.#changes.get(key, suffix);
     if (slot !== undefined) return this.#values.getOrNull(slot);
-    if (this.#lastRead?.key !== key) this.#lastRead = { key, value: this.#read(key) };
+    if (this.#lastRead?.key !== key || this.#lastRead.suffix !== suffix)
+      this.#lastRead = { key, suffix, value: this.#read(key, suffix) };
     return this.#lastRead.value;
   }
 
-  put(key: BinaryKey, value: Uint8Array | null): void {
-    const slot = this.#changes.get(key);
+  put(key: BinaryKey, value: Uint8Array | null, suffix = ''): void {
+    const slot = this.#changes.get(key, suffix);
     const next = slot === undefined ? this.#values.add(value) : this.#values.replace(slot, value);
-    if (next !== slot) this.#changes.set(key, next);
-    if (slot === undefined) this.#keyBytes += key.length + overheadBytes;
+    if (next !== slot) this.#changes.set(key, next, suffix);
+    if (slot === undefined) this.#keyBytes += key.length + suffix.length + overheadBytes;
   }
 
   keys(from: BinaryKey | null, to: BinaryKey | null): readonly BinaryKey[] {
@@ -84,10 +87,10 @@ export class DiskBytes implements KeyValueBytes {
     this.#written = { slots: new SortedMap(), values: new ValueSlab() };
   }
 
-  #read(key: BinaryKey): Uint8Array | null {
-    const slot = this.#written.slots.get(key);
+  #read(key: BinaryKey, suffix = ''): Uint8Array | null {
+    const slot = this.#written.slots.get(key, suffix);
     return slot === undefined
-      ? this.#database.get(this.#store, toBytes(key))
+      ? this.#database.get(this.#store, toBytes(key + suffix))
       : this.#written.values.getOrNull(slot);
   }
 }

@@ -28,8 +28,8 @@ export class DiskWindows implements WindowedBytes {
   readonly #recentFromMs = new Map<BinaryKey, number>();
   /** The memory of the keys. Deletions do not reduce it, so that unused bases go in time. */
   #recentBytes = 0;
-  /** The last window that was looked up. An aggregation reads it and then writes it. */
-  #last = { base: '', key: '', diskKey: '' };
+  /** The last window that was found on disk. An aggregation reads it and then writes it. */
+  #found = { base: '', suffix: '' };
 
   constructor(disk: KeyValueBytes, suffixLength: number) {
     this.#disk = disk;
@@ -37,27 +37,18 @@ export class DiskWindows implements WindowedBytes {
     this.#recent = new MemoryWindows(suffixLength);
   }
 
-  get(key: BinaryKey): Uint8Array | null {
-    if (key === this.#last.key) return this.#disk.get(this.#last.diskKey);
-    const base = key.slice(0, -this.#suffixLength);
-    if (this.#isRecent(base, key)) return this.#recent.get(key);
-    this.#last = { base, key, diskKey: prefixOf(base) + key.slice(base.length) };
-    return this.#disk.get(this.#last.diskKey);
+  get(key: BinaryKey, suffix = ''): Uint8Array | null {
+    if (suffix === '')
+      return this.get(key.slice(0, -this.#suffixLength), key.slice(-this.#suffixLength));
+    if (this.#isRecent(key, suffix)) return this.#recent.get(key, suffix);
+    const value = this.#disk.get(prefixOf(key), suffix);
+    if (value !== null) this.#found = { base: key, suffix };
+    return value;
   }
 
-  put(key: BinaryKey, value: Uint8Array | null): void {
-    const isLast = key === this.#last.key;
-    const base = isLast ? this.#last.base : key.slice(0, -this.#suffixLength);
-    const diskKey = isLast ? this.#last.diskKey : prefixOf(base) + key.slice(base.length);
-    const isIndexed = this.#isRecent(base, key)
-      ? !this.#remember(key, value)
-      : isLast && value !== null && this.#disk.get(diskKey) !== null;
-    this.#disk.put(diskKey, value);
-    if (!isIndexed) {
-      const indexKey = indexPrefix + key.slice(base.length) + base;
-      this.#disk.put(indexKey, value === null ? null : noValue);
-    }
-    if (this.#isFull) this.#forget();
+  put(key: BinaryKey, value: Uint8Array | null, suffix = ''): void {
+    if (suffix !== '') this.#put(key, suffix, value);
+    else this.#put(key.slice(0, -this.#suffixLength), key.slice(-this.#suffixLength), value);
   }
 
   between(base: BinaryKey, fromMs: number, toMs: number): readonly WindowedEntry[] {
@@ -69,12 +60,12 @@ export class DiskWindows implements WindowedBytes {
     return this.#indexed(fromMs, toMs).map(({ base, suffix }) => ({
       base,
       suffix,
-      value: this.get(base + suffix) as Uint8Array,
+      value: this.get(base, suffix) as Uint8Array,
     }));
   }
 
   expire(beforeMs: number): void {
-    for (const { base, suffix } of this.#indexed(0, beforeMs - 1)) this.put(base + suffix, null);
+    for (const { base, suffix } of this.#indexed(0, beforeMs - 1)) this.#put(base, suffix, null);
   }
 
   clear(): void {
@@ -86,9 +77,24 @@ export class DiskWindows implements WindowedBytes {
     return recentBytesMax < this.#recentBytes + this.#recent.valueBytes;
   }
 
-  #isRecent(base: BinaryKey, key: BinaryKey): boolean {
+  #put(base: BinaryKey, suffix: BinaryKey, value: Uint8Array | null): void {
+    const isIndexed = this.#isRecent(base, suffix)
+      ? !this.#remember(base, suffix, value)
+      : value !== null && this.#wasFound(base, suffix);
+    this.#disk.put(prefixOf(base), value, suffix);
+    if (!isIndexed) this.#disk.put(indexPrefix + suffix, value === null ? null : noValue, base);
+    if (this.#isFull) this.#forget();
+  }
+
+  #wasFound(base: BinaryKey, suffix: BinaryKey): boolean {
+    const isSame = base === this.#found.base && suffix === this.#found.suffix;
+    return isSame && this.#disk.get(prefixOf(base), suffix) !== null;
+  }
+
+  #isRecent(base: BinaryKey, suffix: BinaryKey): boolean {
+    if (this.#recentFromMs.size === 0) return false;
     const fromMs = this.#recentFromMs.get(base);
-    return fromMs !== undefined && fromMs <= timeAt(key, base.length);
+    return fromMs !== undefined && fromMs <= timeAt(suffix, 0);
   }
 
   /** Makes `#recent` have the entries of a base from this time on. */
@@ -98,16 +104,17 @@ export class DiskWindows implements WindowedBytes {
     const knownMs = this.#recentFromMs.get(base);
     const prefix = prefixOf(base);
     for (const suffix of this.#range(prefix, fromMs, (knownMs ?? endOfTimeMs) - 1))
-      this.#remember(base + suffix, this.#disk.get(prefix + suffix));
+      this.#remember(base, suffix, this.#disk.get(prefix, suffix));
     if (knownMs === undefined) this.#recentBytes += base.length + 4 * overheadBytes;
     this.#recentFromMs.set(base, fromMs);
   }
 
   /** Returns true if an entry was added or deleted. */
-  #remember(key: BinaryKey, value: Uint8Array | null): boolean {
+  #remember(base: BinaryKey, suffix: BinaryKey, value: Uint8Array | null): boolean {
     const sizeBefore = this.#recent.size;
-    this.#recent.put(key, value);
-    if (sizeBefore < this.#recent.size) this.#recentBytes += key.length + overheadBytes;
+    this.#recent.put(base, value, suffix);
+    if (sizeBefore < this.#recent.size)
+      this.#recentBytes += base.length + suffix.length + overheadBytes;
     return this.#recent.size !== sizeBefore;
   }
 

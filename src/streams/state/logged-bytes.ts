@@ -1,3 +1,4 @@
+import { copyBytes, reusedBytes } from '../records/byte-formats.ts';
 import { InvalidStateStoreException } from '../records/exceptions.ts';
 import type { RecordContext } from '../records/record-context.ts';
 import { type BinaryKey, toBinaryKey, toBytes } from './binary-key.ts';
@@ -15,6 +16,7 @@ export interface LoggedBytesOptions {
   readonly isTimestamped: boolean;
 }
 
+/** The listener must read the values before it uses any store. */
 export interface FlushedBytes {
   readonly key: BinaryKey;
   readonly newValue: Uint8Array | null;
@@ -35,6 +37,8 @@ export class LoggedBytes<Memory extends BytesMemory> {
   #cache: NamedCache | undefined;
   #onFlush: ((flushed: FlushedBytes) => void) | undefined;
   #sendsOldValues = false;
+  readonly #keyBytes = reusedBytes();
+  readonly #valueBytes = reusedBytes();
 
   constructor(options: LoggedBytesOptions, memory: Memory) {
     this.#options = options;
@@ -62,11 +66,9 @@ export class LoggedBytes<Memory extends BytesMemory> {
     return this.#options.isCached;
   }
 
-  /** The key is `start + suffix`. */
+  /** The key is `start + suffix`. The result is valid until the next use of any store. */
   get(start: BinaryKey, suffix = ''): Uint8Array | null {
-    return this.#cache === undefined
-      ? this.#memory.get(start + suffix)
-      : this.#cache.get(start, suffix);
+    return (this.#cache ?? this.#memory).get(start, suffix);
   }
 
   put(start: BinaryKey, value: Uint8Array | null, suffix = ''): void {
@@ -80,10 +82,12 @@ export class LoggedBytes<Memory extends BytesMemory> {
     }
     const key = start + suffix;
     if (cache === undefined || recordContext === null) {
-      // A cached update of this key is older, so it must reach the changelog first.
+      // A cached update of this key is older, so it must reach the changelog first. Its listener may
+      // use the serializer that `value` belongs to.
+      const own = cache === undefined ? value : copyBytes(value);
       cache?.flushKey(key);
-      this.#memory.put(key, value);
-      this.#log(key, value, recordContext?.timestamp ?? 0);
+      this.#memory.put(start, own, suffix);
+      this.#log(key, own, recordContext?.timestamp ?? 0);
       return;
     }
     const before = this.#memory.get(key);
@@ -133,8 +137,8 @@ export class LoggedBytes<Memory extends BytesMemory> {
     if (!this.#options.isLogged) return;
     const hasOwnTime = this.#options.isTimestamped && value !== null;
     this.checkOpen().logChange(this.#options.name, {
-      key: toBytes(key),
-      value: hasOwnTime ? plainValue(value) : value,
+      key: toBytes(key, this.#keyBytes),
+      value: hasOwnTime ? plainValue(value, this.#valueBytes) : value,
       timestamp: hasOwnTime ? timestampOf(value) : recordTimestamp,
     });
   }

@@ -12,19 +12,19 @@ export class MemoryBytes implements KeyValueBytes {
     return this.#slots.size;
   }
 
-  get(key: BinaryKey): Uint8Array | null {
-    const slot = this.#slots.get(key);
+  get(key: BinaryKey, suffix = ''): Uint8Array | null {
+    const slot = this.#slots.get(key, suffix);
     return slot === undefined ? null : this.#values.get(slot);
   }
 
-  put(key: BinaryKey, value: Uint8Array | null): void {
-    const slot = this.#slots.get(key);
+  put(key: BinaryKey, value: Uint8Array | null, suffix = ''): void {
+    const slot = this.#slots.get(key, suffix);
     if (value !== null) {
       const next = slot === undefined ? this.#values.add(value) : this.#values.replace(slot, value);
-      if (next !== slot) this.#slots.set(key, next);
+      if (next !== slot) this.#slots.set(key, next, suffix);
     } else if (slot !== undefined) {
       this.#values.remove(slot);
-      this.#slots.delete(key);
+      this.#slots.delete(key + suffix);
     }
   }
 

@@ -15,15 +15,15 @@ const timeLength = 8;
 
 /** Where an entry is or belongs. */
 interface Place {
-  readonly key: BinaryKey;
   readonly base: BinaryKey;
+  readonly suffix: BinaryKey;
   readonly timeMs: number;
   readonly rest: number;
   readonly group: Group;
   readonly at: number;
 }
 
-const nowhere: Place = { key: '', base: '', timeMs: Number.NaN, rest: 0, group: [], at: 0 };
+const nowhere: Place = { base: '', suffix: '', timeMs: Number.NaN, rest: 0, group: [], at: 0 };
 
 /** Windows or sessions in memory. They are grouped by key and sorted by time. */
 export class MemoryWindows implements WindowedBytes {
@@ -44,18 +44,20 @@ export class MemoryWindows implements WindowedBytes {
     return this.#values.sizeBytes;
   }
 
-  get(key: BinaryKey): Uint8Array | null {
-    const place = this.#seek(key);
+  get(key: BinaryKey, suffix = ''): Uint8Array | null {
+    const place = this.#seek(key, suffix);
     return isTaken(place) ? this.#valueAt(place.group, place.at) : null;
   }
 
-  put(key: BinaryKey, value: Uint8Array | null): void {
-    const place = this.#seek(key);
+  put(key: BinaryKey, value: Uint8Array | null, suffix = ''): void {
+    const place = this.#seek(key, suffix);
     const { base, group, at } = place;
     if (!isTaken(place)) {
       if (value === null) return;
       if (group.length === 0) this.#byBase.set(base, group);
-      group.splice(at, 0, place.timeMs, place.rest, this.#values.add(value));
+      const slot = this.#values.add(value);
+      if (at === group.length) group.push(place.timeMs, place.rest, slot);
+      else group.splice(at, 0, place.timeMs, place.rest, slot);
       this.size += 1;
     } else if (value === null) this.#delete(base, group, { from: at, to: at + fieldCount });
     else group[at + Field.slot] = this.#values.replace(slotAt(group, at), value);
@@ -113,13 +115,17 @@ export class MemoryWindows implements WindowedBytes {
     if (group.length === 0) this.#byBase.delete(base);
   }
 
-  #seek(key: BinaryKey): Place {
-    if (key === this.#last.key) return this.#last;
-    const base = key.slice(0, -this.#suffixLength);
-    const rest = numberFrom(key, base.length + timeLength);
-    const timeMs = timeAt(key, base.length);
+  #seek(key: BinaryKey, suffix: BinaryKey): Place {
+    if (suffix !== '') return this.#seekWindow(key, suffix);
+    return this.#seekWindow(key.slice(0, -this.#suffixLength), key.slice(-this.#suffixLength));
+  }
+
+  #seekWindow(base: BinaryKey, suffix: BinaryKey): Place {
+    if (base === this.#last.base && suffix === this.#last.suffix) return this.#last;
+    const rest = numberFrom(suffix, timeLength);
+    const timeMs = timeAt(suffix, 0);
     const group = this.#byBase.get(base) ?? [];
-    this.#last = { key, base, timeMs, rest, group, at: placeOf(group, timeMs, rest) };
+    this.#last = { base, suffix, timeMs, rest, group, at: placeOf(group, timeMs, rest) };
     return this.#last;
   }
 }

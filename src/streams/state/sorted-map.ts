@@ -11,14 +11,14 @@ export class SortedMap {
     return this.#values.size;
   }
 
-  get(key: BinaryKey): number | undefined {
-    return this.#values.get(key);
+  get(key: BinaryKey, suffix = ''): number | undefined {
+    return this.#values.get(key, suffix);
   }
 
-  set(key: BinaryKey, value: number): void {
+  set(key: BinaryKey, value: number, suffix = ''): void {
     const sizeBefore = this.#values.size;
-    this.#values.set(key, value);
-    if (this.#values.size !== sizeBefore) this.#sorted?.add(key);
+    this.#values.set(key, value, suffix);
+    if (this.#values.size !== sizeBefore) this.#sorted?.add(key + suffix);
   }
 
   delete(key: BinaryKey): void {

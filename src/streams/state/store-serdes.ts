@@ -77,6 +77,7 @@ export class StoreSerdes<K, V> {
     return this.#keyDeserializer.deserialize(this.#topic, toBytes(binaryKey)) as K;
   }
 
+  /** The next call may overwrite the result. */
   valueBytes(value: V | null): Uint8Array | null {
     return value === null || value === undefined
       ? null

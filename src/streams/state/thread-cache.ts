@@ -68,18 +68,18 @@ export class NamedCache {
   /** Returns the value of the key `key + suffix`, from the cache or the store. */
   get(key: BinaryKey, suffix: BinaryKey): Uint8Array | null {
     const row = this.#isAhead ? this.#rows.get(key, suffix) : undefined;
-    return row === undefined ? this.#store.get(key + suffix) : this.#updates.valueAt(row);
+    return row === undefined ? this.#store.get(key, suffix) : this.#updates.valueAt(row);
   }
 
   put(key: BinaryKey, suffix: BinaryKey, value: Uint8Array | null, context: RecordContext): void {
     let row = this.#rows.get(key, suffix);
     if (row === undefined) {
-      row = this.#updates.add(this.#store.get(key + suffix));
+      row = this.#updates.add(this.#store.get(key, suffix));
       this.#rows.set(key, row, suffix);
     }
     const ownBytes = key.length + suffix.length + (value?.length ?? 0) + context.topic.length;
     this.#grow(this.#updates.update(row, value, context, ownBytes + entryOverheadBytes));
-    if (!this.#isAhead) this.#store.put(key + suffix, value);
+    if (!this.#isAhead) this.#store.put(key, value, suffix);
   }
 
   /** Gives the store all updates, and until the next flush each new one. Forwards nothing. */

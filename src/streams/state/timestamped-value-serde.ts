@@ -1,4 +1,4 @@
-import { readInt64, writeInt64 } from '../records/byte-formats.ts';
+import { newBytes, readInt64, writeInt64 } from '../records/byte-formats.ts';
 import type { Serde } from '../records/serde.ts';
 import { longFormat, Serdes } from '../records/serdes.ts';
 import { ValueAndTimestamp } from './key-value-store.ts';
@@ -29,17 +29,19 @@ export function timestampedValueSerde<V>(serde: Serde<V>): Serde<ValueAndTimesta
   };
 }
 
-/** The same format for counts, without a typed array for each part. */
+/** The same format for counts, without a typed array for each part. A serializer reuses its result. */
 const timestampedLongSerde: Serde<ValueAndTimestamp<number>> = {
-  serializer: () => ({
-    serialize: (_topic, data) => {
-      if (data === null) return null;
-      const bytes = new Uint8Array(timestampBytes + longFormat.sizeBytes);
-      writeInt64(bytes, 0, data.timestamp());
-      longFormat.write(bytes, timestampBytes, data.value());
-      return bytes;
-    },
-  }),
+  serializer: () => {
+    const bytes = new Uint8Array(timestampBytes + longFormat.sizeBytes);
+    return {
+      serialize: (_topic, data) => {
+        if (data === null) return null;
+        writeInt64(bytes, 0, data.timestamp());
+        longFormat.write(bytes, timestampBytes, data.value());
+        return bytes;
+      },
+    };
+  },
   deserializer: () => ({
     deserialize: (_topic, data) =>
       data === null
@@ -56,9 +58,9 @@ export function withTimestamp(value: Uint8Array, timestamp: number): Uint8Array 
   return bytes;
 }
 
-export function plainValue(bytes: Uint8Array): Uint8Array {
+export function plainValue(bytes: Uint8Array, allocate = newBytes): Uint8Array {
   if (inHeapBytesMax < bytes.length) return bytes.subarray(timestampBytes);
-  const value = new Uint8Array(bytes.length - timestampBytes);
+  const value = allocate(bytes.length - timestampBytes);
   for (let i = 0; i < value.length; i++) value[i] = bytes[timestampBytes + i] as number;
   return value;
 }

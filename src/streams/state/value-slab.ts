@@ -1,3 +1,4 @@
+import { newBytes } from '../records/byte-formats.ts';
 import { type BinaryKey, binaryKeyAt, toBinaryKey, toBytes } from './binary-key.ts';
 
 /** Larger values keep an array of their own. */
@@ -93,26 +94,26 @@ export class ValueSlab {
   }
 
   /** Returns a copy of a value. */
-  get(slot: number): Uint8Array {
+  get(slot: number, allocate = newBytes): Uint8Array {
     if (slot < 0) return (this.#large.get(slot) as Uint8Array).slice();
     const chunk = this.#chunkOf(slot);
     const at = offsetOf(slot);
     const start = at + headerBytes;
     const length = lengthAt(chunk, at);
     if (loopBytesMax < length) return chunk.slice(start, start + length);
-    const value = new Uint8Array(length);
+    const value = allocate(length);
     for (let i = 0; i < length; i++) value[i] = chunk[start + i] as number;
     return value;
   }
 
   /** Like `get`, for a slot that may have null. */
-  getOrNull(slot: number): Uint8Array | null {
-    return slot === nullSlot ? null : this.get(slot);
+  getOrNull(slot: number, allocate = newBytes): Uint8Array | null {
+    return slot === nullSlot ? null : this.get(slot, allocate);
   }
 
   /** Removes and returns a value. */
-  take(slot: number): Uint8Array | null {
-    const value = this.getOrNull(slot);
+  take(slot: number, allocate = newBytes): Uint8Array | null {
+    const value = this.getOrNull(slot, allocate);
     this.remove(slot);
     return value;
   }

@@ -9,6 +9,7 @@ import type { Producer } from '../../kafka/client/producer/producer.ts';
 import type { SendCallback } from '../../kafka/client/producer/producer-batch.ts';
 import type { ProducerRecord } from '../../kafka/client/producer/producer-record.ts';
 import type { RecordHeader } from '../../kafka/protocol/records/record-iterator.ts';
+import { copyBytes } from '../records/byte-formats.ts';
 import { StreamsException, TaskMigratedException } from '../records/exceptions.ts';
 import { isPromise } from '../records/promises.ts';
 import {
@@ -51,6 +52,7 @@ export class LiveCollector implements RecordCollector {
   #isInTransaction = false;
   #error: Error | undefined;
   readonly #handler: ProductionExceptionHandler;
+  readonly #hasOwnHandler: boolean;
   /** Used for all records if the application has no production exception handler. */
   readonly #onSent: SendCallback = ({ topic, error }) => {
     if (error !== undefined)
@@ -77,6 +79,7 @@ export class LiveCollector implements RecordCollector {
     this.#callback = keepsPositions ? this.#onSentWithPosition : this.#onSent;
     this.#producer = producer;
     this.#handler = handler;
+    this.#hasOwnHandler = handler.handle !== DefaultProductionExceptionHandler.prototype.handle;
     this.#isTransactional = producer.config.transactionalId !== null;
   }
 
@@ -172,7 +175,8 @@ export class LiveCollector implements RecordCollector {
     const record = new SentRecord(output, partition ?? undefined);
     try {
       this.#begin();
-      this.#producer.send(record, this.#callbackFor(record));
+      const callback = this.#hasOwnHandler ? this.#callbackFor(record) : this.#callback;
+      if (!this.#producer.send(record, callback)) record.copyBytes();
     } catch (error) {
       // The open transaction has failed. The next call of `check` reports it.
       if (!(error instanceof ClientError)) throw error;
@@ -180,9 +184,8 @@ export class LiveCollector implements RecordCollector {
     }
   }
 
-  #callbackFor(record: ProducerRecord): SendCallback {
-    if (this.#handler.handle === DefaultProductionExceptionHandler.prototype.handle)
-      return this.#callback;
+  #callbackFor(record: SentRecord): SendCallback {
+    record.copyBytes();
     return (outcome, index, context) => {
       const { error } = outcome;
       if (error === undefined || isMigration(error)) return this.#callback(outcome, index, context);
@@ -239,11 +242,11 @@ export class LiveCollector implements RecordCollector {
  */
 class SentRecord implements ProducerRecord {
   declare readonly topic: string;
-  declare readonly key: Uint8Array | null;
-  declare readonly value: Uint8Array | null;
+  declare key: Uint8Array | null;
+  declare value: Uint8Array | null;
   declare readonly headers: readonly RecordHeader[];
-  declare readonly partition?: number;
-  declare readonly timestamp?: number;
+  declare readonly partition: number | undefined;
+  declare readonly timestamp: number | undefined;
 
   constructor(
     { topic, key, value, headers, timestamp }: OutputRecord,
@@ -253,8 +256,14 @@ class SentRecord implements ProducerRecord {
     this.key = key;
     this.value = value;
     this.headers = headers.toArray();
-    if (partition !== undefined) this.partition = partition;
-    if (timestamp !== null) this.timestamp = timestamp;
+    this.partition = partition;
+    this.timestamp = timestamp ?? undefined;
+  }
+
+  /** Must be called if the record is needed after `send`, because serializers may reuse their arrays. */
+  copyBytes(): void {
+    this.key = copyBytes(this.key);
+    this.value = copyBytes(this.value);
   }
 }
 

@@ -16,5 +16,6 @@ export interface OutputRecord {
 
 /** Receives the output of tasks and passes it to Kafka or to a test (Java's RecordCollector). */
 export interface RecordCollector {
+  /** The caller may reuse the arrays of key and value afterwards. */
   send(record: OutputRecord): void;
 }

@@ -10,6 +10,7 @@ import {
   type Serde,
   SerializationException,
 } from '../records/serde.ts';
+import { reusingArrays } from '../records/serdes.ts';
 import { Windowed } from '../records/windowed.ts';
 import type { WindowedSerializer } from '../records/windowed-serdes.ts';
 import { choose, type SinkDefinition } from '../topology/node-definitions.ts';
@@ -35,6 +36,9 @@ interface Output extends OutputRecord {
   key: Uint8Array | null;
   value: Uint8Array | null;
 }
+
+/** A closure within the caller would cost an allocation for each record, also if it is not used. */
+const constant = (value: unknown) => () => value;
 
 async function fillLater(output: Output, key: unknown, value: () => unknown): Promise<void> {
   output.key = checkBytes(await key);
@@ -63,15 +67,11 @@ export class SinkNode implements RuntimeNode {
     const { topic } = definition;
     this.#topic = typeof topic === 'string' ? topicOnCluster(topic) : topic;
     const user = this.#describe();
-    this.#keySerializer = choose(
-      definition.keySerializer,
-      () => task.defaultKeySerde(user),
-      serializerOf,
+    this.#keySerializer = reusingArrays(
+      choose(definition.keySerializer, () => task.defaultKeySerde(user), serializerOf),
     );
-    this.#valueSerializer = choose(
-      definition.valueSerializer,
-      () => task.defaultValueSerde(user),
-      serializerOf,
+    this.#valueSerializer = reusingArrays(
+      choose(definition.valueSerializer, () => task.defaultValueSerde(user), serializerOf),
     );
     this.#choosesPartition =
       definition.partitioner !== undefined || isWindowed(this.#keySerializer);
@@ -106,7 +106,7 @@ export class SinkNode implements RuntimeNode {
     if (isPromise(key)) return fillLater(output, key, this.#valueOf.bind(this, record, output));
     output.key = checkBytes(key);
     const value = this.#valueOf(record, output);
-    if (isPromise(value)) return fillLater(output, key, () => value);
+    if (isPromise(value)) return fillLater(output, key, constant(value));
     output.value = checkBytes(value);
     return undefined;
   }

@@ -1,3 +1,4 @@
+import { copyBytes } from '../records/byte-formats.ts';
 import { Headers } from '../records/headers.ts';
 import { toBytes } from '../state/binary-key.ts';
 import type { StoreChange } from '../state/state-store.ts';
@@ -28,7 +29,7 @@ export function sourceConversions(
       const read = await deserialize(record, context.changelogTopic(name), entry, context);
       if (read === undefined || read.key === null) return undefined;
       const key = toBytes(store.binaryKey(read.key));
-      return { key, value: store.valueBytes(read.value), timestamp: record.timestamp };
+      return { key, value: copyBytes(store.valueBytes(read.value)), timestamp: record.timestamp };
     });
   }
   return conversions;

@@ -184,7 +184,7 @@ function append<T>(list: T[], index: number, item: T): void {
 }
 
 function itemAt<T>(list: readonly T[], index: number): T {
-  return list[Math.min(index, list.length - 1)] as T;
+  return list[index < list.length ? index : list.length - 1] as T;
 }
 
 export interface AppendedRecord {

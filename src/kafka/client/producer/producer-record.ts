@@ -9,9 +9,9 @@ import type { ProducerConfig } from './producer-config.ts';
 
 export interface ProducerRecord {
   readonly topic: string;
-  readonly partition?: number;
+  readonly partition?: number | undefined;
   /** Milliseconds since the epoch. Defaults to the current time. */
-  readonly timestamp?: number;
+  readonly timestamp?: number | undefined;
   readonly key?: Uint8Array | null;
   /** `send` copies it before it returns true. If `send` returns false, do not change it until `ready()` resolves. */
   readonly value: Uint8Array | null;

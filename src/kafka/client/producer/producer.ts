@@ -246,9 +246,7 @@ export class Producer {
     const { value, headers = noHeaders, timestamp = this.#ports.clock.nowMs() } = record;
     const isDrawn = record.partition === undefined && (key === null || this.#config.ignoresKeys);
     const partition = isDrawn
-      ? topic.partitioner.current(topic.info.partitions, (each) =>
-          this.#queueLength(record.topic, each),
-        )
+      ? this.#drawPartition(record.topic, topic.partitioner, topic.info)
       : choosePartition(record, key, topic.info);
     const appended: AppendedRecord = { timestamp, key, value, headers };
     const place = { topic: record.topic, partition, partitionCount: topic.info.partitions.length };
@@ -274,8 +272,15 @@ export class Producer {
     return true;
   }
 
-  #queueLength(topic: string, partition: number): number {
-    return this.#accumulator.queueOf(topic, partition).batches.length;
+  #drawPartition(
+    topic: string,
+    partitioner: ProducedTopic['partitioner'],
+    { partitions }: TopicInfo,
+  ): number {
+    return partitioner.current(
+      partitions,
+      (each) => this.#accumulator.queueOf(topic, each).batches.length,
+    );
   }
 
   #wait(record: ProducerRecord, callback: SendCallback | undefined, context: number): void {

@@ -30,7 +30,7 @@ export class WindowAggregateProcessor implements Processor<unknown, unknown> {
       this.#context?.skip('null key');
       return;
     }
-    const { graceMs, sizeMs } = this.#windows;
+    const { graceMs } = this.#windows;
     state.streamTime.value = Math.max(state.streamTime.value, record.timestamp());
     const closeMs = state.streamTime.value - graceMs;
     for (const window of this.#windows.windowsFor(record.timestamp())) {
@@ -43,6 +43,11 @@ export class WindowAggregateProcessor implements Processor<unknown, unknown> {
       const event = { key, timestamp: record.timestamp(), window, isLate, result };
       this.#history?.add(event, state.streamTime.value);
     }
+    if (this.#aggregation.isFinal) this.#emitClosed(state, record, closeMs);
+  }
+
+  #emitClosed(state: WindowedState, record: Record<unknown, unknown>, closeMs: number): void {
+    const { sizeMs } = this.#windows;
     state.emitClosed(record, closeMs, (lastCloseMs) => ({
       fromMs: lastCloseMs === -1 ? 0 : Math.max(0, lastCloseMs - sizeMs) + 1,
       toMs: closeMs - sizeMs,

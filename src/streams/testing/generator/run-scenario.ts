@@ -1,5 +1,6 @@
 import { silentLogger } from '../../../base/logger.ts';
 import { Headers, Topology } from '../../public-api.ts';
+import { copyBytes } from '../../records/byte-formats.ts';
 import { toBinaryKey } from '../../state/binary-key.ts';
 import type { StateFolder } from '../../state/state-database.ts';
 import { TaskId } from '../../state/task-id.ts';
@@ -44,7 +45,10 @@ export async function runScenario(
     settings: readStreamsSettings({ 'application.id': 'app', ...textSerdes, ...withoutThrottle }),
     clock: { nowMs: () => 0, monotonicMs: () => 0 },
     logger: silentLogger,
-    collector: { send: (record: OutputRecord) => void logOf(record.topic).push(record) },
+    collector: {
+      send: ({ key, value, ...record }: OutputRecord) =>
+        void logOf(record.topic).push({ ...record, key: copyBytes(key), value: copyBytes(value) }),
+    },
     cache: new ThreadCache(variant.cacheBytes),
     print: () => {},
   };
