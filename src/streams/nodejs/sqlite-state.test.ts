@@ -128,6 +128,23 @@ test('the lookup of an old window reads no later ones', () => {
   disk.close();
 });
 
+test('the lookup of a window that is later than all written ones does not read the disk', () => {
+  const database = sqliteStateFolder(folder).open('0_1');
+  const disk = new TaskDisk(database, new VirtualClock());
+  const windows = new DiskWindows(disk.openStore('windows'), 8);
+  windows.put('a', value('1'), timeToBinary(1));
+  disk.save(() => 1, true);
+  windows.put('a', value('2'), timeToBinary(2));
+  const get = vi.spyOn(database, 'get');
+  expect(windows.get('a', timeToBinary(2))).toEqual(value('2'));
+  expect(windows.get('b', timeToBinary(2))).toBeNull();
+  expect(get).not.toHaveBeenCalled();
+  disk.save(() => 2, true);
+  expect(windows.get('a', timeToBinary(1))).toEqual(value('1'));
+  expect(windows.get('a', timeToBinary(2))).toEqual(value('2'));
+  disk.close();
+});
+
 test('windows that no longer fit into memory are read from the disk again', () => {
   const disk = openDisk();
   const windows = new DiskWindows(disk.openStore('windows'), 8 + 1);

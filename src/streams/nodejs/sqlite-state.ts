@@ -63,6 +63,7 @@ function openDatabase(database: DatabaseSync): StateDatabase {
   const keysFrom = 'SELECT key FROM entries WHERE store = ? AND key >= ?';
   const tail = database.prepare(`${keysFrom} ORDER BY key`);
   const range = database.prepare(`${keysFrom} AND key <= ? ORDER BY key`);
+  const last = database.prepare('SELECT MAX(key) AS key FROM entries WHERE store = ? AND key < ?');
   const getTime = database.prepare('SELECT current_at_ms FROM times WHERE store = ?');
   const putTime = database.prepare('INSERT OR REPLACE INTO times VALUES (?, ?)');
   const count = database.prepare('SELECT COUNT(*) AS count FROM entries WHERE store = ?');
@@ -77,6 +78,7 @@ function openDatabase(database: DatabaseSync): StateDatabase {
       const rows = to === null ? tail.all(store, first) : range.all(store, first, to);
       return rows.map((row) => row['key'] as Uint8Array);
     },
+    lastKey: (store, limit) => bytesIn(last.get(store, limit), 'key'),
     currentAtMs: (store) => getTime.get(store)?.['current_at_ms'] as number | undefined,
     size: (store) => Number(count.get(store)?.['count']),
     position: (store) => getPosition.get(store)?.['position'] as number | undefined,

@@ -15,6 +15,14 @@ export interface KeyValueBytes extends BytesMemory {
   keys(from: BinaryKey | null, to: BinaryKey | null): readonly BinaryKey[];
 }
 
+/** The serialized entries of a store on disk. Its latest changes are only in memory. */
+export interface StoredBytes extends KeyValueBytes {
+  /** Returns the highest key below `limit` that the disk itself has, or '' if there is none. */
+  lastWrittenKey(limit: BinaryKey): BinaryKey;
+  /** Like `get`, for a key that the disk itself is known to lack. */
+  getUnwritten(key: BinaryKey, suffix: BinaryKey): Uint8Array | null;
+}
+
 export interface WindowedEntry {
   readonly base: BinaryKey;
   readonly suffix: BinaryKey;

@@ -1,5 +1,5 @@
 import { type BinaryKey, toBinaryKey, toBytes } from './binary-key.ts';
-import type { KeyValueBytes } from './bytes-memory.ts';
+import type { StoredBytes } from './bytes-memory.ts';
 import { SortedMap } from './sorted-map.ts';
 import type { StateDatabase, StoreUpdate } from './state-database.ts';
 import { ValueSlab } from './value-slab.ts';
@@ -11,7 +11,7 @@ const overheadBytes = 100;
  * Serialized entries on disk. New changes stay in memory until `takeUpdate`, because the disk must
  * only have what the task has committed.
  */
-export class DiskBytes implements KeyValueBytes {
+export class DiskBytes implements StoredBytes {
   readonly #database: StateDatabase;
   readonly #store: string;
   /** The slots of the changed values. A deleted key has that of null. */
@@ -24,6 +24,7 @@ export class DiskBytes implements KeyValueBytes {
   #lastRead:
     | { readonly key: BinaryKey; readonly suffix: BinaryKey; readonly value: Uint8Array | null }
     | undefined;
+  #lastWritten: { readonly limit: BinaryKey; readonly key: BinaryKey } | undefined;
 
   constructor(database: StateDatabase, store: string) {
     this.#database = database;
@@ -48,6 +49,19 @@ export class DiskBytes implements KeyValueBytes {
     if (this.#lastRead?.key !== key || this.#lastRead.suffix !== suffix)
       this.#lastRead = { key, suffix, value: this.#read(key, suffix) };
     return this.#lastRead.value;
+  }
+
+  getUnwritten(key: BinaryKey, suffix: BinaryKey): Uint8Array | null {
+    const slot = this.#changes.get(key, suffix);
+    return slot === undefined ? null : this.#values.getOrNull(slot);
+  }
+
+  lastWrittenKey(limit: BinaryKey): BinaryKey {
+    if (this.#lastWritten?.limit !== limit) {
+      const key = this.#database.lastKey(this.#store, toBytes(limit));
+      this.#lastWritten = { limit, key: key === null ? '' : toBinaryKey(key) };
+    }
+    return this.#lastWritten.key;
   }
 
   put(key: BinaryKey, value: Uint8Array | null, suffix = ''): void {
@@ -84,6 +98,7 @@ export class DiskBytes implements KeyValueBytes {
     this.#values = new ValueSlab();
     this.#keyBytes = 0;
     this.#lastRead = undefined;
+    this.#lastWritten = undefined;
     this.#written = { slots: new SortedMap(), values: new ValueSlab() };
   }
 

@@ -1,9 +1,10 @@
 import { type BinaryKey, timeAt, timeToBinary } from './binary-key.ts';
-import type { KeyValueBytes, WindowedBytes, WindowedEntry } from './bytes-memory.ts';
+import type { StoredBytes, WindowedBytes, WindowedEntry } from './bytes-memory.ts';
 import { MemoryWindows } from './memory-windows.ts';
 
 const valuePrefix = 'v';
 const indexPrefix = 't';
+const afterIndex = 'u';
 const noValue = Uint8Array.of(0);
 const endOfTimeMs = Number.MAX_SAFE_INTEGER;
 /** The limit of the entries in memory. Java's RocksDB has a block cache of 50 MB for each store. */
@@ -21,7 +22,7 @@ const overheadBytes = 100;
  * because the records of a partition that is behind would load all later windows again and again.
  */
 export class DiskWindows implements WindowedBytes {
-  readonly #disk: KeyValueBytes;
+  readonly #disk: StoredBytes;
   readonly #suffixLength: number;
   readonly #recent: MemoryWindows;
   /** By base: the time from which `#recent` has all its entries. */
@@ -31,7 +32,7 @@ export class DiskWindows implements WindowedBytes {
   /** The last window that was found on disk. An aggregation reads it and then writes it. */
   #found = { base: '', suffix: '' };
 
-  constructor(disk: KeyValueBytes, suffixLength: number) {
+  constructor(disk: StoredBytes, suffixLength: number) {
     this.#disk = disk;
     this.#suffixLength = suffixLength;
     this.#recent = new MemoryWindows(suffixLength);
@@ -41,7 +42,11 @@ export class DiskWindows implements WindowedBytes {
     if (suffix === '')
       return this.get(key.slice(0, -this.#suffixLength), key.slice(-this.#suffixLength));
     if (this.#isRecent(key, suffix)) return this.#recent.get(key, suffix);
-    const value = this.#disk.get(prefixOf(key), suffix);
+    // Most windows are later than all that the disk has, which saves the read.
+    const value =
+      this.#disk.lastWrittenKey(afterIndex) < indexPrefix + suffix
+        ? this.#disk.getUnwritten(prefixOf(key), suffix)
+        : this.#disk.get(prefixOf(key), suffix);
     if (value !== null) this.#found = { base: key, suffix };
     return value;
   }

@@ -1,7 +1,7 @@
 import { IllegalArgumentException, InvalidStateStoreException } from '../records/exceptions.ts';
 import { type Instant, toTimeLimit, toTimestamp } from '../records/timestamps.ts';
 import { type BinaryKey, timeAt, timeToBinary, toBinaryKey, toBytes } from './binary-key.ts';
-import type { KeyValueBytes, WindowedBytes } from './bytes-memory.ts';
+import type { StoredBytes, WindowedBytes } from './bytes-memory.ts';
 import { DiskWindows } from './disk-windows.ts';
 import { MemoryWindows } from './memory-windows.ts';
 import { Retention } from './retention.ts';
@@ -34,7 +34,7 @@ export class LocalVersionedStore<K, V> implements VersionedKeyValueStore<K, V> {
   readonly #retention: Retention;
   #entries: WindowedBytes = new MemoryWindows(versionSuffixLength);
   #history = new VersionHistory(this.#entries);
-  #disk: KeyValueBytes | undefined;
+  #disk: StoredBytes | undefined;
   #open: { readonly context: StateStoreContext; readonly serdes: StoreSerdes<K, V> } | undefined;
 
   constructor(options: VersionedStoreOptions<K, V>) {

@@ -6,6 +6,8 @@ export interface StateDatabase {
   get(store: string, key: Uint8Array): Uint8Array | null;
   /** Returns the keys from `from` to `to`, both inclusive, sorted by bytes. Null means no limit. */
   keys(store: string, from: Uint8Array | null, to: Uint8Array | null): readonly Uint8Array[];
+  /** Returns the highest key below `limit`, or null if there is none. */
+  lastKey(store: string, limit: Uint8Array): Uint8Array | null;
   size(store: string): number;
   /** The offset of the changelog up to which the store is complete. Undefined for a new store. */
   position(store: string): number | undefined;

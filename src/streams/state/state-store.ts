@@ -1,7 +1,7 @@
 import type { Headers } from '../records/headers.ts';
 import type { RecordContext } from '../records/record-context.ts';
 import type { Serde } from '../records/serde.ts';
-import type { KeyValueBytes } from './bytes-memory.ts';
+import type { StoredBytes } from './bytes-memory.ts';
 import type { ThreadCache } from './thread-cache.ts';
 
 /** The part of a task that a store can use. */
@@ -24,7 +24,7 @@ export interface StateStoreContext {
   defaultKeySerde(user?: string): Serde<unknown>;
   defaultValueSerde(user?: string): Serde<unknown>;
   /** Returns undefined if the store belongs in memory, or if the application has no `state.dir`. */
-  openOnDisk(storeName: string, place: StorePlace | undefined): KeyValueBytes | undefined;
+  openOnDisk(storeName: string, place: StorePlace | undefined): StoredBytes | undefined;
   /**
    * Returns the changelog topic, or the store's name if there is none. Serdes need a topic name.
    */

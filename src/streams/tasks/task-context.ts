@@ -4,7 +4,7 @@ import { StreamsException } from '../records/exceptions.ts';
 import { noHeaders } from '../records/headers.ts';
 import type { RecordContext } from '../records/record-context.ts';
 import type { Serde } from '../records/serde.ts';
-import type { KeyValueBytes } from '../state/bytes-memory.ts';
+import type { StoredBytes } from '../state/bytes-memory.ts';
 import type { JoinedStore } from '../state/flushing-store.ts';
 import type { StateFolder } from '../state/state-database.ts';
 import type {
@@ -130,7 +130,7 @@ export class TaskContext implements StateStoreContext {
   openOnDisk(
     storeName: string,
     place = this.environment.settings.storePlace,
-  ): KeyValueBytes | undefined {
+  ): StoredBytes | undefined {
     const isLogged = this.#changelogs.has(storeName);
     return place === 'disk' ? this.disk?.openStore(storeName, isLogged) : undefined;
   }
