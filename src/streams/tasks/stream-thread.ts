@@ -77,7 +77,7 @@ export class StreamThread {
     this.slot = options.slot;
     this.#consumer = new Consumer(host, this.#clients.consumer, {
       assignors: [taskAssignor(topics, options.metadata, settings.standbyReplicas)],
-      pollsOldestFirst: true,
+      pollsOldestFirst: topics.current.plan.hasWindows,
     });
     this.#collector = this.#newCollector();
     this.#committedAtMs = host.clock.monotonicMs();

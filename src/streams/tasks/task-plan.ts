@@ -35,6 +35,13 @@ export class TopologyPlan {
     }));
   }
 
+  /** True if the topology has a window or session store. */
+  get hasWindows(): boolean {
+    return [...this.builder.stores.values()].some(
+      ({ builder }) => builder.retentionMs !== undefined,
+    );
+  }
+
   /** Combines all sub-topologies into one. TopologyTestDriver runs this. */
   whole(): SubTopologyPlan {
     return this.#joined(false);
