@@ -1,7 +1,7 @@
-import type { BlockStore } from '../runtime/disk/block-store.ts';
+import type { WholeBlocks } from '../runtime/disk/block-cache.ts';
 
 /** A stand-in for a browser's storage: it responds in a later turn, and has a quota that it does not tell. */
-export class MemoryBlocks implements BlockStore {
+export class MemoryBlocks implements WholeBlocks {
   readonly blocks = new Map<number, readonly Uint8Array[]>();
   quotaBytes = Number.POSITIVE_INFINITY;
   /** Decides how long an operation takes, and may reject to make it fail. */
@@ -21,11 +21,6 @@ export class MemoryBlocks implements BlockStore {
     await nextTurn();
     const copy = this.blocks.get(id)?.map((chunk) => chunk.slice());
     return copy ?? Promise.reject(new DOMException('', 'NotFoundError'));
-  }
-
-  /** Overwrites the memory, as its next use would. */
-  release(chunks: readonly Uint8Array[]): void {
-    for (const chunk of chunks) chunk.fill(0xee);
   }
 
   async remove(id: number): Promise<void> {

@@ -45,22 +45,25 @@ async function startLab(
   return { page, exec, profileMegabytes };
 }
 
-test('on plain http, a full disk ends the test with a notice, and one click lets the lesson go on', async () => {
-  const { page, exec } = await startLab('lab.test', { quotaSize: 500e6 });
-  await exec(`seq 1000 | kafka-console-producer.sh ${kafka} --topic orders`);
-  await exec(perfTest(1_000_000));
-  const notice = page.locator('.disk-notice');
-  await notice.getByText(/已满.*压测已停止.*一次写 [1-3]00000 条/).waitFor();
-  expect(await exec('df -h')).toMatch(/ 0 100% \/\n/);
-  await exec('echo 重要 > notes.txt');
-  await untilLabIsSaved(page);
-  await notice.getByRole('button', { name: /^清空 test/ }).click();
-  await notice.waitFor({ state: 'detached' });
-  expect(await exec(perfTest(10_000))).toMatch(/^10000 records sent/m);
-  const orders = `kafka-console-consumer.sh ${kafka} --topic orders --from-beginning --max-messages 1000`;
-  expect(await exec(orders)).toBe(await exec('seq 1000'));
-  expect(await exec('top -b -d 0.1')).toMatch(/ 0:(?!00)\d\d\.\d\d java Kafka\n/);
-});
+test.each(['lab.test', 'localhost'])(
+  'on %s, a full disk ends the test with a notice, and one click lets the lesson go on',
+  async (host) => {
+    const { page, exec } = await startLab(host, { quotaSize: 500e6 });
+    await exec(`seq 1000 | kafka-console-producer.sh ${kafka} --topic orders`);
+    await exec(perfTest(1_000_000));
+    const notice = page.locator('.disk-notice');
+    await notice.getByText(/已满.*压测已停止.*一次写 [1-3]00000 条/).waitFor();
+    expect(await exec('df -h')).toMatch(/ 0 100% \/\n/);
+    await exec('echo 重要 > notes.txt');
+    await untilLabIsSaved(page);
+    await notice.getByRole('button', { name: /^清空 test/ }).click();
+    await notice.waitFor({ state: 'detached' });
+    expect(await exec(perfTest(10_000))).toMatch(/^10000 records sent/m);
+    const orders = `kafka-console-consumer.sh ${kafka} --topic orders --from-beginning --max-messages 1000`;
+    expect(await exec(orders)).toBe(await exec('seq 1000'));
+    expect(await exec('top -b -d 0.1')).toMatch(/ 0:(?!00)\d\d\.\d\d java Kafka\n/);
+  },
+);
 
 test('after a reload, the page names an emptied partition, and a test in the background does not run again', async () => {
   const { page, exec } = await startLab('lab.test');

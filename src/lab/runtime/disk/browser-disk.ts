@@ -1,9 +1,11 @@
 import type { DiskSpace } from '../host-calls.ts';
 import { storageAnswer } from '../storage-answer.ts';
+import { BlockCache } from './block-cache.ts';
 import type { BlockStore } from './block-store.ts';
 import { openIndexedBlocks } from './indexed-blocks.ts';
 import type { DiskPlan } from './lab-disk.ts';
-import { OpfsBlocks } from './opfs-blocks.ts';
+import { OpfsFiles } from './opfs-files.ts';
+import { SlottedBlocks } from './slotted-blocks.ts';
 
 /** File content in memory, beside a store. */
 const cacheBytes = 150_994_944;
@@ -17,9 +19,9 @@ export async function openBrowserDisk(name: string, space: DiskSpace): Promise<D
 
 async function openStore(name: string): Promise<BlockStore | undefined> {
   try {
-    const files = await OpfsBlocks.open(name);
-    return (await files.isMemory()) ? undefined : files;
+    const files = await OpfsFiles.open(name);
+    return (await files.isMemory()) ? undefined : new SlottedBlocks(files);
   } catch {
-    return await openIndexedBlocks(name);
+    return new BlockCache(await openIndexedBlocks(name), (ms, task) => setTimeout(task, ms));
   }
 }

@@ -1,15 +1,28 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { MemoryBlocks, nextTurn } from '../../testing/memory-blocks.ts';
+import { MemorySlotFiles } from '../../testing/memory-slot-files.ts';
+import { BlockCache } from './block-cache.ts';
 import { FileBody } from './file-body.ts';
 import { LabDisk, pageBytes } from './lab-disk.ts';
+import { SlottedBlocks } from './slotted-blocks.ts';
 
-function open() {
-  const blocks = new MemoryBlocks();
+/** Each gives a store, the storage behind it, and that storage's content, which starts with the ballast. */
+const stores = {
+  'whole blocks': (storage = new MemoryBlocks()) => [
+    new BlockCache(storage, () => {}),
+    storage,
+    storage.blocks,
+  ],
+  slots: (storage = new MemorySlotFiles()) => [new SlottedBlocks(storage), storage, storage.files],
+};
+
+function open(kind) {
+  const [blocks, storage, content] = stores[kind]();
   const plan = { memoryBytes: 3 * pageBytes, store: { blocks, capacityBytes: 2 ** 30 } };
   const disk = new LabDisk(plan, (_, task) => void setImmediate(task));
-  return { blocks, disk, body: new FileBody(disk) };
+  return { storage, content, disk, body: new FileBody(disk) };
 }
 
 const noise = randomBytes(8 * pageBytes);
@@ -23,53 +36,65 @@ const operation = fc.record({
   length: size,
 });
 
-test('a file reads as it was at the time of the call, whenever its blocks are stored or refused', async () => {
-  let storedRuns = 0;
-  const property = fc.asyncProperty(fc.array(operation, { minLength: 25 }), async (operations) => {
-    const { blocks, disk, body } = open();
-    let model = Buffer.alloc(0);
-    const reads = [];
-    const read = (at, length) => {
-      const expected = model.subarray(at, at + length);
-      reads.push(body.read(at, length).then((bytes) => expected.equals(bytes)));
-    };
-    for (const [step, { kind, at, length }] of operations.entries()) {
-      if (kind === 'wait') await nextTurn();
-      else if (kind === 'refuse')
-        blocks.quotaBytes = step % 2 && 0 < disk.blocks.usedBytes ? 0 : 2 ** 30;
-      else if (kind === 'read') read(at, length);
-      else if (kind === 'truncate') {
-        body.truncate(at);
-        model = Buffer.concat([model], at);
-      } else {
-        const position = kind === 'append' ? model.length : at;
-        const bytes = noise.subarray(step, step + length);
-        body.write(position, bytes);
-        model = Buffer.concat([model], Math.max(model.length, position + length));
-        model.set(bytes, position);
-      }
-    }
-    if (0 < disk.blocks.usedBytes) storedRuns += 1;
-    read(0, model.length + 1);
-    body.release();
-    expect(await Promise.all(reads)).not.toContain(false);
-    await expect.poll(() => disk.usedBytes).toBe(0);
-    await expect.poll(() => [...blocks.blocks.keys()].filter((id) => 0 < id)).toEqual([]);
+describe.each(Object.keys(stores))('in %s', (store) => {
+  test('a file reads as it was at the time of the call, whenever its blocks are stored or refused', async () => {
+    let storedRuns = 0;
+    const property = fc.asyncProperty(
+      fc.array(operation, { minLength: 25 }),
+      async (operations) => {
+        const { storage, content, disk, body } = open(store);
+        let model = Buffer.alloc(0);
+        const reads = [];
+        const read = (at, length) => {
+          const expected = model.subarray(at, at + length);
+          const used = new Uint8Array(length).fill(0xee).buffer;
+          reads.push(
+            body
+              .read(at, length, at % 2 ? used : undefined)
+              .then((bytes) => expected.equals(bytes)),
+          );
+        };
+        for (const [step, { kind, at, length }] of operations.entries()) {
+          if (kind === 'wait') await nextTurn();
+          else if (kind === 'refuse')
+            storage.quotaBytes = step % 2 && 0 < disk.blocks.usedBytes ? 0 : 2 ** 30;
+          else if (kind === 'read') read(at, length);
+          else if (kind === 'truncate') {
+            body.truncate(at);
+            model = Buffer.concat([model], at);
+          } else {
+            const position = kind === 'append' ? model.length : at;
+            const bytes = noise.subarray(step, step + length);
+            body.write(position, bytes);
+            model = Buffer.concat([model], Math.max(model.length, position + length));
+            model.set(bytes, position);
+          }
+        }
+        if (0 < disk.blocks.usedBytes) storedRuns += 1;
+        read(0, model.length + 1);
+        body.release();
+        expect(await Promise.all(reads)).not.toContain(false);
+        await expect.poll(() => disk.usedBytes).toBe(0);
+        await expect
+          .poll(() => [...content.keys()].filter((key) => key !== 0 && key !== '1'))
+          .toEqual([]);
+      },
+    );
+    await fc.assert(property, { seed: 21, numRuns: 30 });
+    expect(storedRuns).toBeGreaterThan(15);
   });
-  await fc.assert(property, { seed: 21, numRuns: 30 });
-  expect(storedRuns).toBeGreaterThan(15);
-});
 
-test('a block that the browser has lost is an error, not zeros', async () => {
-  const { blocks, body } = open();
-  body.write(0, noise);
-  await expect.poll(() => body.peek(1)).toBeUndefined();
-  blocks.blocks.clear();
-  await expect(body.read(0, 10)).rejects.toMatchObject({ code: 'EIO' });
+  test('a block that the browser has lost is an error, not zeros', async () => {
+    const { content, body } = open(store);
+    body.write(0, noise);
+    await expect.poll(() => body.peek(1)).toBeUndefined();
+    content.clear();
+    await expect(body.read(0, 10)).rejects.toMatchObject({ code: 'EIO' });
+  });
 });
 
 test('a hole in a file needs no memory', async () => {
-  const { disk, body } = open();
+  const { disk, body } = open('slots');
   body.truncate(400 * pageBytes);
   expect(await body.read(200 * pageBytes, 4)).toEqual(new Uint8Array(4));
   expect(disk.usedBytes).toBe(0);

@@ -56,7 +56,10 @@ export class FileBody implements Spillable {
     buffer?: ArrayBuffer,
   ): Promise<Uint8Array<ArrayBuffer>> {
     const end = Math.min(position + length, this.#sizeBytes);
-    const bytes = this.#pages.read(position, end, buffer);
+    const sizeBytes = Math.max(0, end - position);
+    const bytes = new Uint8Array(buffer ?? new ArrayBuffer(sizeBytes), 0, sizeBytes);
+    const inMemory = Math.max(position, this.#storedEnd);
+    this.#pages.readInto(inMemory, bytes.subarray(inMemory - position));
     const { blocks } = this.#disk;
     if (blocks === undefined || this.#storedEnd <= position) return bytes;
     const patches = overlaps(this.#patches, position, bytes).map(({ content, offset, target }) => ({

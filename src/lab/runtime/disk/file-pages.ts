@@ -11,18 +11,23 @@ export class FilePages {
     this.#disk = disk;
   }
 
-  /** Returns a copy, in `buffer` if there is one. */
-  read(start: number, end: number, buffer?: ArrayBuffer): Uint8Array<ArrayBuffer> {
-    const length = Math.max(0, end - start);
-    const result = buffer ? new Uint8Array(buffer, 0, length).fill(0) : new Uint8Array(length);
+  /** Returns a copy. */
+  read(start: number, end: number): Uint8Array<ArrayBuffer> {
+    const result = new Uint8Array(Math.max(0, end - start));
+    this.readInto(start, result);
+    return result;
+  }
+
+  readInto(start: number, target: Uint8Array): void {
+    const end = start + target.length;
     for (let at = start; at < end; ) {
       const inPage = at % pageBytes;
       const take = Math.min(pageBytes - inPage, end - at);
-      const page = this.#pages[(at - inPage) / pageBytes];
-      if (page) result.set(page.subarray(inPage, inPage + take), at - start);
+      const part = this.#pages[(at - inPage) / pageBytes]?.subarray(inPage, inPage + take) ?? [];
+      target.set(part, at - start);
+      target.fill(0, at - start + part.length, at - start + take);
       at += take;
     }
-    return result;
   }
 
   /** Returns the content up to the end of a page. Whole pages are not copied. */

@@ -1,10 +1,11 @@
 import { completed, settled } from '../indexed-requests.ts';
-import type { BlockStore } from './block-store.ts';
+import type { WholeBlocks } from './block-cache.ts';
+import { sizeOf } from './block-store.ts';
 
 const blocks = 'blocks';
 
 /** Opens a store in a database of its own. Browsers have IndexedDB on plain http too. */
-export async function openIndexedBlocks(name: string): Promise<BlockStore> {
+export async function openIndexedBlocks(name: string): Promise<WholeBlocks> {
   const opening = indexedDB.open(name, 1);
   opening.onupgradeneeded = () => opening.result.createObjectStore(blocks);
   const database = await settled(opening);
@@ -19,7 +20,7 @@ export async function openIndexedBlocks(name: string): Promise<BlockStore> {
   let joined = new Uint8Array(0);
   /** A browser that copies one array allocates once. `put` copies at once, so the array is used again. */
   const join = (chunks: readonly Uint8Array[]) => {
-    const sizeBytes = chunks.reduce((sum, { length }) => sum + length, 0);
+    const sizeBytes = sizeOf(chunks);
     if (joined.length !== sizeBytes) joined = new Uint8Array(sizeBytes);
     let at = 0;
     for (const chunk of chunks) {

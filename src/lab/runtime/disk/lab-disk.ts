@@ -62,7 +62,7 @@ export class LabDisk {
     later: (delayMs: number, task: () => void) => void,
   ) {
     this.memoryBytes = memoryBytes;
-    this.blocks = store && new StoredBlocks(store.blocks, store.capacityBytes, later);
+    this.blocks = store && new StoredBlocks(store.blocks, store.capacityBytes);
     this.#later = later;
   }
 
