@@ -173,6 +173,44 @@ test('files are created, renamed, uploaded, downloaded and deleted, and Java lea
   await context.close();
 });
 
+test('the compiler ends a minute after its last editor, and comes back with the next', async () => {
+  const { page, context, errors } = await site.open('/en/00-start/01-first-message/', {
+    serviceWorkers: 'block',
+  });
+  const compilers = () => page.workers().filter((each) => /type-check/.test(each.url())).length;
+  const open = async (name) => {
+    await page.evaluate(`lab.files.write('worker1', '/home/learner/${name}.ts', '${name};')`);
+    await page.evaluate(`lab.openFile('worker1', '/home/learner/${name}.ts')`);
+  };
+  const untilMarked = (name) => page.locator('.cm-lintRange-error', { hasText: name }).waitFor();
+  const closed = Promise.withResolvers();
+  await context.route(/type-check-worker/, (route) => closed.promise.then(() => route.continue()));
+  await page.evaluate('lab.start()');
+  await page.clock.install();
+  const loading = context.waitForEvent('request', (each) => /type-check-worker/.test(each.url()));
+  await open('early');
+  await loading;
+  await page.getByTitle('Close early.ts').click();
+  closed.resolve();
+
+  await open('second');
+  await untilMarked('second');
+  await page.clock.fastForward(61_000);
+  await page.getByRole('textbox', { name: /second\.ts/ }).fill('edited;');
+  await untilMarked('edited');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByTitle('Close second.ts').click();
+  await page.getByRole('tab', { name: /second\.ts/ }).waitFor({ state: 'detached' });
+  expect(compilers()).toBe(1);
+  await page.clock.fastForward(61_000);
+  await expect.poll(compilers, { timeout: 20_000 }).toBe(0);
+
+  await open('third');
+  await untilMarked('third');
+  expect(errors).toEqual([]);
+  await context.close();
+});
+
 test('Java that is replaced while the compiler loads is not checked any more', async () => {
   const { page, context, errors } = await site.open('/en/00-start/01-first-message/', {
     serviceWorkers: 'block',

@@ -21,13 +21,12 @@ const lingerMs = 60_000;
 
 let started: Promise<Compiler> | undefined;
 let thread: Worker | undefined;
-let editors = 0;
+/** The editors that use the compiler or wait for it. */
+let holders = 0;
 let linger: ReturnType<typeof setTimeout> | undefined;
 
 /** TypeScript's compiler is large: it is loaded with the first program that is opened. */
 function startWorker(packages: readonly string[]): Promise<Compiler> {
-  editors += 1;
-  clearTimeout(linger);
   started ??= (async () => {
     const types = await typesOfPackages(packages);
     thread = new Worker(workerUrl, { type: 'module' });
@@ -38,9 +37,14 @@ function startWorker(packages: readonly string[]): Promise<Compiler> {
   return started;
 }
 
+function holdWorker(): void {
+  holders += 1;
+  clearTimeout(linger);
+}
+
 function releaseWorker(): void {
-  editors -= 1;
-  if (0 < editors) return;
+  holders -= 1;
+  if (0 < holders) return;
   linger = setTimeout(() => {
     thread?.terminate();
     started = undefined;
@@ -54,7 +58,9 @@ export async function typeCheck(
   words: ErrorWords & { readonly addImport: string },
   packages: readonly string[] = [],
 ): Promise<Extension> {
-  const worker = await startWorker(packages);
+  // The editor may close while the compiler loads. Then its plugin never starts.
+  holdWorker();
+  const worker = await startWorker(packages).finally(releaseWorker);
   for (const [each, code] of files) await worker.updateFile({ path: each, code });
   const lint = async ({ state }: EditorView) => {
     const errors = (await worker.errorsOf(path)).map(({ importEdits, ...error }): Diagnostic => {
@@ -75,6 +81,7 @@ export async function typeCheck(
     // message covers what the learner has typed while the compiler was loading.
     ViewPlugin.define((view) => {
       const send = () => void worker.updateFile({ path, code: view.state.doc.toString() });
+      holdWorker();
       send();
       return { update: ({ docChanged }) => docChanged && send(), destroy: releaseWorker };
     }),
