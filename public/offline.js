@@ -19,7 +19,17 @@ self.addEventListener('message', (event) => {
 /** Removes the disk of a tab that is being closed. See src/lab/runtime/disk/disk-leftovers.ts. */
 async function removeDisk(name) {
   const all = await (await navigator.storage.getDirectory()).getDirectoryHandle('brokerlab-disks');
-  await navigator.locks.request(`${all.name}/${name}`, () => all.removeEntry(name, { recursive: true }));
+  await navigator.locks.request(`${all.name}/${name}`, async () => {
+    // The browser closes the tab's open files a little after it has released its lock.
+    for (let triesLeft = 20; ; triesLeft--) {
+      try {
+        return await all.removeEntry(name, { recursive: true });
+      } catch (error) {
+        if (error.name !== 'NoModificationAllowedError' || triesLeft === 0) throw error;
+        await new Promise((resolve) => setTimeout(resolve, 500));
+      }
+    }
+  });
 }
 
 /** Opened once. The browser would close a handle for each of the lab's files long after it has stored them. */

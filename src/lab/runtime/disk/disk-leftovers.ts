@@ -37,7 +37,19 @@ async function removeFolders(): Promise<void> {
   const all = await (await navigator.storage.getDirectory()).getDirectoryHandle(disksFolder);
   for await (const name of all.keys()) {
     navigator.locks
-      .request(`${disksFolder}/${name}`, () => all.removeEntry(name, { recursive: true }))
+      .request(`${disksFolder}/${name}`, () => removeFolder(all, name))
       .catch(() => undefined);
+  }
+}
+
+/** The browser closes an ended worker's files a little after it has released its lock. */
+async function removeFolder(all: FileSystemDirectoryHandle, name: string): Promise<void> {
+  for (let triesLeft = 20; ; triesLeft--) {
+    try {
+      return await all.removeEntry(name, { recursive: true });
+    } catch (error) {
+      if ((error as Error).name !== 'NoModificationAllowedError' || triesLeft === 0) throw error;
+      await new Promise((resolve) => setTimeout(resolve, 500));
+    }
   }
 }
