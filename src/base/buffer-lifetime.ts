@@ -5,7 +5,7 @@
 const freedBytesMin = 4_096;
 const kept = new WeakSet<ArrayBufferLike>();
 
-/** Exempts a buffer from `freeBuffer`. Call it for records that outlive their Produce request. */
+/** Exempts a buffer from `freeBuffer`. Call it for records that outlive their request or response. */
 export function keepBuffer({ buffer }: Uint8Array): void {
   if (freedBytesMin <= buffer.byteLength) kept.add(buffer);
 }
@@ -31,7 +31,7 @@ const sparesMax = 16;
 /** Weak, so that the garbage collector takes them when the thread is quiet. */
 const spares: WeakRef<ArrayBuffer>[] = [];
 const taken = new WeakSet<ArrayBufferLike>();
-const sentOnce = new WeakSet<ArrayBufferLike>();
+const sentOnce = new WeakMap<ArrayBufferLike, (bytes: Uint8Array) => void>();
 
 /** Returns `length` bytes with any content, at the start of a buffer that may be longer. */
 export function takeBuffer(length: number): Uint8Array<ArrayBuffer> {
@@ -52,11 +52,15 @@ export function recycleBuffer({ buffer }: Uint8Array): void {
   if (moved !== undefined && sparesMax < spares.push(new WeakRef(moved))) spares.shift();
 }
 
-/** Allows a connection to recycle the buffer when it has sent its views. The caller must have no other use for them. */
-export function markSentOnce({ buffer }: Uint8Array): void {
-  sentOnce.add(buffer);
+/**
+ * Allows a connection to `release` the buffer when it has sent its views: by `freeBuffer` or `recycleBuffer`. The caller
+ * must have no other use for them.
+ */
+export function markSentOnce({ buffer }: Uint8Array, release: (bytes: Uint8Array) => void): void {
+  sentOnce.set(buffer, release);
 }
 
-export function isSentOnce({ buffer }: Uint8Array): boolean {
-  return sentOnce.has(buffer);
+/** Returns the function that releases the buffer once it is sent. Undefined if someone may still need it. */
+export function releaseOfSent({ buffer }: Uint8Array): ((bytes: Uint8Array) => void) | undefined {
+  return sentOnce.get(buffer);
 }

@@ -35,7 +35,7 @@ export class FrameSplitter {
   #parts: Uint8Array[] = [];
   #partBytes = 0;
 
-  /** `release` gets each chunk that lay wholly inside a larger frame, once it has been copied. */
+  /** `release` gets each chunk that held only a part of one frame, once it has been copied. */
   constructor(
     maxFrameBytes: number = MAX_FRAME_BYTES_DEFAULT,
     release?: (chunk: Uint8Array) => void,
@@ -93,13 +93,17 @@ export class FrameSplitter {
 
   #finishFrame(): Uint8Array {
     const frame = joinChunks(this.#parts, takeBuffer);
-    // The first and the last part may share their chunks with other frames.
-    if (this.#release && 2 < this.#parts.length)
-      for (const part of this.#parts.slice(1, -1)) this.#release(part);
+    if (this.#release && 1 < this.#parts.length)
+      for (const part of this.#parts) if (hasBufferToItself(part)) this.#release(part);
     this.#parts = [];
     this.#partBytes = 0;
     this.#sizeFieldBytes = 0;
     this.#frameBytes = -1;
     return frame;
   }
+}
+
+/** Whether nothing follows a part of a frame in its buffer, and at most the frame's size field precedes it. */
+function hasBufferToItself({ buffer, byteOffset, byteLength }: Uint8Array): boolean {
+  return byteOffset <= SIZE_BYTES && byteOffset + byteLength === buffer.byteLength;
 }

@@ -95,11 +95,24 @@ test.each(['lab.test', 'localhost'])(
   },
 );
 
-test('three nodes write more than the memory holds', async () => {
-  const { exec } = await startLab('localhost', { lesson: '03-kraft/05-failure-hour', step: null });
+test('three nodes write more than the memory holds, and their replicas are equal', async () => {
+  const { page, exec } = await startLab('localhost', {
+    lesson: '03-kraft/05-failure-hour',
+    step: null,
+  });
   const create = `kafka-topics.sh ${kafka} --create --topic test --partitions 6 --replication-factor 3`;
   await exec(`until ${create} --if-not-exists; do sleep 1; done`);
   expect(await exec(perfTest(200_000).replace('acks=1', 'acks=all'))).toMatch(
     /^200000 records sent/m,
   );
+  const sums = async (machine) =>
+    (
+      await page.evaluate(
+        (it) => lab.exec('cd /data/kafka && md5sum test-*/*.log', { machine: it }),
+        machine,
+      )
+    ).stdout;
+  const first = await sums('worker1');
+  expect(first.match(/^\w{32} /gm)).toHaveLength(6);
+  expect([await sums('worker2'), await sums('worker3')]).toEqual([first, first]);
 });

@@ -23,6 +23,8 @@ export type FollowerFetchRequest = Pick<
 export interface LeaderEndpoint extends Disposable {
   /** Rejects if there is no response. */
   fetch(request: FollowerFetchRequest): Promise<FetchResponse>;
+  /** Gives up the memory of the last response's records. */
+  release?(response: FetchResponse): void;
   /** Returns the first or last offset of the leader's log, or its error. Rejects if there is no response. */
   offsetOf(partition: Partition, which: 'earliest' | 'latest'): Promise<number | ErrorCode>;
   /** Closes the connection after a failure. The next request opens a new one. */
@@ -82,6 +84,11 @@ export class RemoteLeaderEndpoint implements LeaderEndpoint {
       minBytes,
       maxBytes,
     });
+  }
+
+  release({ responses }: FetchResponse): void {
+    for (const { partitions } of responses)
+      for (const { records } of partitions) if (records !== null) this.#channel.release(records);
   }
 
   async offsetOf(

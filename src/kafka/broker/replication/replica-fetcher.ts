@@ -1,3 +1,4 @@
+import { keepBuffer } from '../../../base/buffer-lifetime.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import type { Logger, LogLevel } from '../../../base/logger.ts';
 import { type Scheduler, sleep } from '../../../base/scheduler.ts';
@@ -115,6 +116,7 @@ export class ReplicaFetcher implements Disposable {
         const response = await this.#options.endpoint.fetch(this.#nextRequest());
         this.#failures = 0;
         if (!this.#isDisposed) this.#process(response);
+        this.#options.endpoint.release?.(response);
       } catch (error) {
         await this.#onFailure(error);
       }
@@ -227,6 +229,7 @@ export class ReplicaFetcher implements Disposable {
       return;
     }
     this.#log('INFO', `${message} Restarting ${partition.name} at offset ${firstOffset}.`);
+    keepBuffer(data.records ?? noBytes);
     this.#takeAway(followed, () => this.#beginWithin(followed, data, firstOffset));
   }
 

@@ -233,6 +233,12 @@ export class BrokerConnection implements Disposable {
     else this.#held.push({ send: () => this.sendWithoutResponse(call, message), fail: () => {} });
   }
 
+  /** Gives up the memory of the last response, given any part of it. Nothing may use that response afterwards. */
+  release(part: Uint8Array): void {
+    // The start of the next response may be in the same chunk.
+    if (this.#splitter.isBetweenFrames) this.#connection.release?.(part);
+  }
+
   dispose(): void {
     this.#close(new DisconnectedError('the connection was closed'));
   }

@@ -1,4 +1,4 @@
-import { keepBuffer } from '../../../base/buffer-lifetime.ts';
+import { freeBuffer, keepBuffer, markSentOnce } from '../../../base/buffer-lifetime.ts';
 
 export interface RecentRead {
   readonly startOffset: number;
@@ -150,5 +150,6 @@ function joined(entries: readonly Entry[], sizeBytes: number): Uint8Array {
     bytes.set(entry.bytes, at);
     at += entry.bytes.byteLength;
   }
+  markSentOnce(bytes, freeBuffer);
   return bytes;
 }

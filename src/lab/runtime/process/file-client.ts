@@ -1,5 +1,5 @@
 import { assert } from '../../../base/assert.ts';
-import { markSentOnce, takeBuffer } from '../../../base/buffer-lifetime.ts';
+import { markSentOnce, recycleBuffer, takeBuffer } from '../../../base/buffer-lifetime.ts';
 import {
   type DirectoryEntry,
   FileError,
@@ -224,7 +224,7 @@ class KernelFile implements RandomAccessFile, Outgoing {
     const { buffer } = takeBuffer(length);
     const argument = { handle: this.#handle, position, length, buffer };
     const bytes = await this.#kernel.call('readFile', argument, [buffer]);
-    markSentOnce(bytes);
+    markSentOnce(bytes, recycleBuffer);
     return bytes;
   }
 

@@ -1,5 +1,5 @@
 import { assert } from '../../../base/assert.ts';
-import { freeBuffer, isSentOnce, recycleBuffer } from '../../../base/buffer-lifetime.ts';
+import { freeBuffer, releaseOfSent } from '../../../base/buffer-lifetime.ts';
 import {
   type Connection,
   type ConnectionHandler,
@@ -290,8 +290,8 @@ export class WorkerConnection implements Connection, Outgoing {
 
   #recycle(sent: readonly Uint8Array[]): void {
     for (const chunk of sent) {
-      if (isSentOnce(chunk) && !this.#waiting.some(({ buffer }) => buffer === chunk.buffer))
-        recycleBuffer(chunk);
+      const release = releaseOfSent(chunk);
+      if (release && !this.#waiting.some(({ buffer }) => buffer === chunk.buffer)) release(chunk);
     }
   }
 

@@ -61,6 +61,11 @@ export class NodeChannel implements Disposable {
     return this.#connected();
   }
 
+  /** See `BrokerConnection.release`. */
+  release(part: Uint8Array): void {
+    this.#connection?.release(part);
+  }
+
   /** Closes the connection. The next request opens a new one. */
   reset(): void {
     this.#connection?.dispose();

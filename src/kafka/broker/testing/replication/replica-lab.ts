@@ -1,4 +1,5 @@
 import { onTestFinished } from 'vitest';
+import { freeBuffer } from '../../../../base/buffer-lifetime.ts';
 import { MemoryFileSystem } from '../../../../base/host/virtual/memory-file-system.ts';
 import { SeededRandom } from '../../../../base/host/virtual/seeded-random.ts';
 import { VirtualClock } from '../../../../base/host/virtual/virtual-clock.ts';
@@ -277,6 +278,11 @@ export class ReplicaLab {
   #endpoint(followerId: number, leaderId: number): LeaderEndpoint {
     return {
       fetch: (request) => this.#fetch(followerId, leaderId, request),
+      // As in a tab, so that a test fails if a follower uses released records.
+      release({ responses }) {
+        for (const { records } of responses.flatMap(({ partitions }) => partitions))
+          if (records !== null) freeBuffer(records);
+      },
       offsetOf: (_partition, which) => {
         if (this.silentAboutOffsets.has(leaderId)) return new Promise(() => {});
         const { log } = this.replica(leaderId);
@@ -321,11 +327,11 @@ export class ReplicaLab {
     );
     if (outcome.kind !== 'response' || !this.#brokers.has(leaderId))
       throw new TypeError('no answer');
-    return decodeMessage(
-      fetchResponse,
-      fetchVersion,
-      encodeMessage(fetchResponse, fetchVersion, outcome.message),
-    );
+    const encoded = encodeMessage(fetchResponse, fetchVersion, outcome.message);
+    // A smaller buffer would not be freed.
+    const chunk = new Uint8Array(new ArrayBuffer(4_096 + encoded.length), 0, encoded.length);
+    chunk.set(encoded);
+    return decodeMessage(fetchResponse, fetchVersion, chunk);
   }
 }
 
