@@ -1,5 +1,6 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { FileSystem } from '../../base/file-system.ts';
+import { nextPeriodMs } from '../../base/scheduler.ts';
 import type { Controller } from '../controller/controller.ts';
 import { isDirectoryAssignmentSupported } from '../controller/features/metadata-version.ts';
 import { metadataVersionOf } from '../controller/image/metadata-image.ts';
@@ -218,7 +219,7 @@ export function every(
   let timer: Disposable | undefined;
   const schedule = () => {
     if (isDisposed) return;
-    timer = scheduler.after(intervalMs, () => {
+    timer = scheduler.after(nextPeriodMs(scheduler, intervalMs), () => {
       task()
         .catch((error: unknown) => {
           logger.log('ERROR', 'kafka.log.LogManager', `The task of ${name} failed`, error);

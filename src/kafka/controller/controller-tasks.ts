@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import type { Logger } from '../../base/logger.ts';
-import type { Scheduler } from '../../base/scheduler.ts';
+import { nextPeriodMs, type Scheduler } from '../../base/scheduler.ts';
 import { fenceBroker } from './brokers/broker-life-cycle.ts';
 import { ControllerError } from './controller.ts';
 import type {
@@ -105,7 +105,7 @@ export class ControllerTasks {
       this.#decide(name, decision);
       this.#every(name, intervalMs, task, count < ELECTIONS_MAX ? intervalMs : GO_ON_MS);
     };
-    this.#schedule(name, delayMs, run);
+    this.#schedule(name, nextPeriodMs(this.#options.scheduler, delayMs), run);
   }
 
   #schedule(name: string, delayMs: number, run: () => void): void {

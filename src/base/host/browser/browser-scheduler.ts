@@ -1,6 +1,11 @@
 import type { Disposable } from '../../disposable.ts';
 import { DELAY_MS_MAX, type Scheduler } from '../../scheduler.ts';
 
+/** KRaft's no-op records and the fetches of idle followers come this often. */
+const beatMs = 500;
+/** A timer may fire this much before the time of day at which it is due. */
+const earlyMsMax = 2;
+
 /**
  * Timers of a page or a worker. `soon` goes over a message channel: a browser holds nested timeouts back
  * by 4 ms each. While paused (a stopped process) nothing runs; what fell due runs at `resume`.
@@ -36,6 +41,13 @@ export class BrowserScheduler implements Scheduler {
   soon(task: () => void): void {
     this.#soon.push(task);
     this.#channel.port2.postMessage(0);
+  }
+
+  /** All workers share the time of day, so they wake together. That costs far less than waking one at a time. */
+  untilBeat(intervalMs: number): number {
+    if (intervalMs % beatMs !== 0) return intervalMs;
+    const pastBeatMs = ((Date.now() + earlyMsMax) % beatMs) - earlyMsMax;
+    return intervalMs - Math.min(pastBeatMs, intervalMs / 10);
   }
 
   pause(): void {

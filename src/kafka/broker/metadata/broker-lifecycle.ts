@@ -1,7 +1,7 @@
 import type { Clock } from '../../../base/clock.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import type { Logger, LogLevel } from '../../../base/logger.ts';
-import { type Scheduler, sleep } from '../../../base/scheduler.ts';
+import { nextPeriodMs, type Scheduler, sleep } from '../../../base/scheduler.ts';
 import { type Controller, ControllerError } from '../../controller/controller.ts';
 import { isDirectoryAssignmentSupported } from '../../controller/features/metadata-version.ts';
 import { metadataVersionOf } from '../../controller/image/metadata-image.ts';
@@ -231,7 +231,7 @@ export class BrokerLifecycle implements Disposable {
   #schedule(registration: BrokerRegistrationRequest): void {
     if (this.#isEnding) return;
     const { scheduler, heartbeatIntervalMs } = this.#options;
-    this.#timer = scheduler.after(heartbeatIntervalMs, () => {
+    this.#timer = scheduler.after(nextPeriodMs(scheduler, heartbeatIntervalMs), () => {
       const again = () => this.#schedule(registration);
       const beat = () => this.#tryHeartbeat(false);
       const sent = this.#mustRegisterAgain(registration)

@@ -102,7 +102,7 @@ function mustAnswer(results: readonly PartitionFetched[], params: FetchParams): 
 function untilReadable(
   replicas: ReplicaManager,
   interest: FetchInterest,
-  { maxWaitMs, minBytes, haveBytes }: FetchParams & { readonly haveBytes: number },
+  { maxWaitMs, minBytes, haveBytes, follower }: FetchParams & { readonly haveBytes: number },
   onClose: OnClose,
 ): Promise<void> {
   return new Promise((resolve) => {
@@ -124,7 +124,10 @@ function untilReadable(
       forgetDisposal();
       resolve();
     };
-    const giveUpTimeout = replicas.timeouts.add(maxWaitMs, end);
+    const { timeouts } = replicas;
+    const giveUpTimeout = follower
+      ? timeouts.addPeriodic(maxWaitMs, end)
+      : timeouts.add(maxWaitMs, end);
     const forgetDisposal = replicas.onDispose(end);
     interest.onReadable = onReadable;
     const forgetConnection = onClose(() => replicas.scheduler.soon(end));

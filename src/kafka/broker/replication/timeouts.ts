@@ -38,6 +38,14 @@ export class Timeouts implements Disposable {
     };
   }
 
+  /** Like `add`, for a wait that recurs. Where the host has a beat, it gets its own timer, which `dispose` leaves alone. */
+  addPeriodic(intervalMs: number, task: () => void): () => void {
+    const delayMs = this.#scheduler.untilBeat?.(intervalMs);
+    if (delayMs === undefined) return this.add(intervalMs, task);
+    const timer = this.#scheduler.after(delayMs, task);
+    return () => timer.dispose();
+  }
+
   /** Cancels all timeouts. */
   dispose(): void {
     for (const { timer } of this.#buckets.values()) timer.dispose();

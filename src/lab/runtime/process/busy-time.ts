@@ -1,5 +1,5 @@
 import type { Clock } from '../../../base/clock.ts';
-import type { Scheduler } from '../../../base/scheduler.ts';
+import { nextPeriodMs, type Scheduler } from '../../../base/scheduler.ts';
 import type { Port } from '../port.ts';
 
 const periodMs = 100;
@@ -49,6 +49,7 @@ export class BusyTime {
     return {
       after: (delayMs, task) => this.#scheduler.after(delayMs, counted(task)),
       soon: (task) => this.#scheduler.soon(counted(task)),
+      untilBeat: (intervalMs) => nextPeriodMs(this.#scheduler, intervalMs),
     };
   }
 
