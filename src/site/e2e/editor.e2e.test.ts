@@ -183,15 +183,17 @@ test('the compiler ends a minute after its last editor, and comes back with the 
     await page.evaluate(`lab.openFile('worker1', '/home/learner/${name}.ts')`);
   };
   const untilMarked = (name) => page.locator('.cm-lintRange-error', { hasText: name }).waitFor();
-  const closed = Promise.withResolvers();
-  await context.route(/type-check-worker/, (route) => closed.promise.then(() => route.continue()));
+  let download = Promise.withResolvers();
+  await context.route(/type-check-worker/, (route) =>
+    download.promise.then(() => route.continue()),
+  );
   await page.evaluate('lab.start()');
   await page.clock.install();
   const loading = context.waitForEvent('request', (each) => /type-check-worker/.test(each.url()));
   await open('early');
   await loading;
   await page.getByTitle('Close early.ts').click();
-  closed.resolve();
+  download.resolve();
 
   await open('second');
   await untilMarked('second');
@@ -205,7 +207,14 @@ test('the compiler ends a minute after its last editor, and comes back with the 
   await page.clock.fastForward(61_000);
   await expect.poll(compilers, { timeout: 20_000 }).toBe(0);
 
+  download = Promise.withResolvers();
+  const reloading = context.waitForEvent('request', (each) => /type-check-worker/.test(each.url()));
   await open('third');
+  await reloading;
+  await page.getByRole('textbox', { name: /third\.ts/ }).press('End');
+  await page.keyboard.type(' Math.flo');
+  download.resolve();
+  await page.getByRole('option', { name: 'floor' }).waitFor();
   await untilMarked('third');
   expect(errors).toEqual([]);
   await context.close();

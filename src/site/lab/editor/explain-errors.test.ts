@@ -32,3 +32,11 @@ test.each([
 ])('the silent habits of %s', (source, expected) => {
   expect(findSilentHabits(source, words).map(({ message }) => message)).toEqual(expected);
 });
+
+test.each([
+  ['w.equals("the")', 'w === "the"'],
+  ['!w.equals("the")', 'w !== "the"'],
+])('%s becomes %s', (source, expected) => {
+  const [error] = explainErrors([{ from: source.indexOf('equals') }], source, words);
+  expect(error.message).toBe(expected);
+});

@@ -21,6 +21,7 @@ const habits: readonly (readonly [java: RegExp, typeScript: string])[] = [
   [/String::(to\w+|trim)/, '(text) => text.$1()'],
   [/Arrays\.asList\((.*\.split\([^()]*\))\)/, '$1'],
   [/(?:Arrays\.asList|List\.of)\(([^()]*)\)/, '[$1]'],
+  [/!([\w.]+)\.equals\(([^()]*)\)/, '$1 !== $2'],
   [/([\w.]+)\.equals\(([^()]*)\)/, '$1 === $2'],
   [/!([\w.]+)\.isEmpty\(\)/, '$1.length > 0'],
   [/\.isEmpty\(\)/, '.length === 0'],

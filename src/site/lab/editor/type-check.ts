@@ -1,4 +1,4 @@
-import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
+import { autocompletion, type CompletionContext, startCompletion } from '@codemirror/autocomplete';
 import { type Diagnostic, linter, lintGutter, lintKeymap } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, keymap, ViewPlugin } from '@codemirror/view';
@@ -83,6 +83,7 @@ export async function typeCheck(
       const send = () => void worker.updateFile({ path, code: view.state.doc.toString() });
       holdWorker();
       send();
+      if (view.state.doc.toString() !== files.get(path)) setTimeout(() => completeLate(view));
       return { update: ({ docChanged }) => docChanged && send(), destroy: releaseWorker };
     }),
     linter(lint, { delay: 600 }),
@@ -93,6 +94,13 @@ export async function typeCheck(
     hoverTooltip(async (_view, pos) => await typeAt(worker, path, pos)),
     keymap.of(lintKeymap),
   ];
+}
+
+/** Offers completions for a name that the learner began to type while the compiler was loading. */
+function completeLate(view: EditorView): void {
+  const { head } = view.state.selection.main;
+  const before = view.state.sliceDoc(Math.max(0, head - 1), head);
+  if (view.hasFocus && /[\w$.]/.test(before)) startCompletion(view);
 }
 
 async function complete(
