@@ -102,8 +102,8 @@ const hints: readonly ErrorHint[] = [
   },
   {
     error: /only \d+ broker\(s\) are registered|larger than available brokers/,
-    en: 'The cluster has fewer brokers than you ask for. If one that runs is missing, its logs/server.log says why. The usual cause is a copied file whose node.id or broker.id was not changed.',
-    zh: '集群里的 broker 比你要求的副本数少。如果某个 broker 在运行却没有加入，它的 logs/server.log 写明了原因。常见原因是复制配置后没有修改 node.id 或 broker.id。',
+    en: 'Each replica needs a broker of its own, so ask for fewer or start more brokers. If one that runs is missing, its logs/server.log says why: often a copied file whose node.id or broker.id was not changed.',
+    zh: '每个副本都要放在不同的 broker 上，请减少副本数，或再启动几个 broker。如果某个 broker 在运行却没有加入，它的 logs/server.log 写明了原因，多半是复制配置后没有修改 node.id 或 broker.id。',
   },
   {
     error: /ERROR Error when sending.*NotLeaderOrFollowerException/s,
