@@ -83,6 +83,7 @@ export const en = {
   labFailed: 'The lab did not start: {reason}',
   tryAgain: 'Try again',
   inTab: 'Runs in this tab. Your work is saved.',
+  partlyKept: 'Your largest partitions are not saved.',
   inTabNotKept: 'Runs in this tab. Your work is lost when you leave.',
   webcontainer: 'Runs in a WebContainer. Your work is saved.',
   filesInMemory: 'This browser gives the lab no disk space, so its files stay in memory.',
@@ -168,7 +169,8 @@ export const en = {
   restored:
     'Your files from {when} were restored. The cluster is new, so it has none of your topics.',
   labIsBack: 'Your machines are back as they were on {when}. Kafka needs a few seconds to start.',
-  partitionsNotBack: '{partitions} had too many records to save, and is empty now.',
+  partitionsNotBack:
+    'These partitions had too many records to save, and are empty now: {partitions}.',
   takeOther: 'Use the machines from {when} instead',
   goOn: 'Continue',
   endedWithPage:

@@ -89,6 +89,7 @@ export const zh: LessonTexts = {
   labFailed: '实验没有启动：{reason}',
   tryAgain: '重试',
   inTab: '在本标签页中运行，你的工作会保留。',
+  partlyKept: '最大的几个分区不会保留。',
   inTabNotKept: '在本标签页中运行，离开页面后不会保留。',
   webcontainer: '在 WebContainer 中运行，你的工作会保留。',
   filesInMemory: '浏览器没有给实验分配磁盘空间，文件只保存在内存里。',

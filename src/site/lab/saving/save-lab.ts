@@ -57,6 +57,8 @@ const manage = { label: words.manage, run: () => void open(siteUrl(`${lang}/prog
 export class LabSaving implements HeldLab {
   readonly #lab: SavingLab;
   #isLost = false;
+  /** Some of the learner's partitions are too large to save. */
+  #isPartial = false;
   /** The slot that another tab has taken from these machines. */
   #takenSlot: string | undefined;
   #replaced = Promise.withResolvers<void>();
@@ -88,6 +90,8 @@ export class LabSaving implements HeldLab {
     endWithPage(lab.sandbox);
     addEventListener('beforeunload', (event) => {
       if (this.#isLost && lab.sandbox() !== undefined) event.preventDefault();
+      // The page lives until the next one arrives, which is often enough for the last second's changes.
+      else void flushTab();
     });
     document.addEventListener('click', (event) => this.#onClick(event));
   }
@@ -124,6 +128,7 @@ export class LabSaving implements HeldLab {
     this.#replaced.resolve();
     this.#replaced = Promise.withResolvers();
     this.#isLost = false;
+    this.#isPartial = false;
     this.#withdrawFailure();
     if (this.#takenSlot !== undefined) useSlot(this.#lab.slot());
     this.#takenSlot = undefined;
@@ -186,12 +191,14 @@ export class LabSaving implements HeldLab {
         .filter((name) => !name.startsWith(scratchPrefix))
         .join(', ');
       this.#withdrawSizeNote();
-      if (partitions === '' || this.#lab.hasTestData) return;
-      this.#withdrawSizeNote = notes.show({ text: fill(text.tooLarge, { partitions }) });
+      this.#isPartial = partitions !== '' && !this.#lab.hasTestData;
+      this.#showStatus(sandbox);
+      if (this.#isPartial)
+        this.#withdrawSizeNote = notes.show({ text: fill(text.tooLarge, { partitions }) });
       return;
     }
     this.#isLost = state.kind !== 'kept';
-    this.#lab.setStatus(statusText(sandbox, text, !this.#isLost));
+    this.#showStatus(sandbox);
     this.#withdrawFailure();
     if (state.kind === 'kept') void flushTab();
     else if (state.kind === 'taken-over') this.#sayTakenOver(sandbox);
@@ -202,6 +209,12 @@ export class LabSaving implements HeldLab {
         ...(isFull && { actions: [manage, { label: text.goOn, run() {} }] }),
       });
     }
+  }
+
+  #showStatus(sandbox: Sandbox): void {
+    const { setStatus, text } = this.#lab;
+    const isPartial = this.#isPartial && !this.#isLost;
+    setStatus(isPartial ? text.partlyKept : statusText(sandbox, text, !this.#isLost));
   }
 
   get #runsPrograms(): boolean {
