@@ -3,10 +3,10 @@ import { fetchOver } from '../../base/http/fetch-over.ts';
 import type { SocketAddress } from '../../base/network.ts';
 import { parseJson } from '../../base/parse-json.ts';
 import { sleep } from '../../base/scheduler.ts';
-import { Admin, specialTimestamps } from '../../kafka/client/admin/admin.ts';
+import { Admin } from '../../kafka/client/admin/admin.ts';
 import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
-import { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import { Producer } from '../../kafka/client/producer/producer.ts';
+import { readTopic } from './read-topic.ts';
 
 export interface Surroundings {
   readonly ports: ClientPorts;
@@ -142,32 +142,11 @@ export class ConnectUser {
 
   /** Returns all records of a topic, by partition. */
   async records(topic: string): Promise<readonly TextRecord[]> {
-    const settings = {
-      ...this.#client,
-      'auto.offset.reset': 'earliest',
-      'allow.auto.create.topics': 'false',
-    };
-    const consumer = new Consumer(this.#at.ports, settings);
-    try {
-      const partitions = await consumer.partitionsFor(topic);
-      const timestamp = specialTimestamps.latest;
-      const ends = await consumer.offsetsForTimes(
-        partitions.map((each) => ({ ...each, timestamp })),
-      );
-      consumer.assign(partitions);
-      const polled = [];
-      while (ends.some((end) => (consumer.position(end) ?? 0) < end.offset))
-        polled.push(...(await consumer.poll(100)));
-      return polled
-        .toSorted((a, b) => a.partition - b.partition)
-        .flatMap(({ records }) => records)
-        .map(({ key, value, headers }) => ({
-          key: decode(key),
-          value: decode(value),
-          headers: Object.fromEntries(headers.map((each) => [each.key, decode(each.value)])),
-        }));
-    } finally {
-      await consumer.close();
-    }
+    const records = await readTopic(this.#at.ports, this.#client, topic);
+    return records.map(({ key, value, headers }) => ({
+      key: decode(key),
+      value: decode(value),
+      headers: Object.fromEntries(headers.map((each) => [each.key, decode(each.value)])),
+    }));
   }
 }

@@ -1,12 +1,11 @@
 import { sleep } from '../../../base/scheduler.ts';
-import { Admin, specialTimestamps } from '../../../kafka/client/admin/admin.ts';
+import { Admin } from '../../../kafka/client/admin/admin.ts';
 import { ConfigAdmin } from '../../../kafka/client/admin/config-admin.ts';
 import { GroupAdmin } from '../../../kafka/client/admin/group-admin.ts';
 import type { ClientPorts } from '../../../kafka/client/connection/client-ports.ts';
-import { Consumer } from '../../../kafka/client/consumer/consumer.ts';
 import { Producer } from '../../../kafka/client/producer/producer.ts';
 import type { ProducerRecord } from '../../../kafka/client/producer/producer-record.ts';
-import type { DecodedRecord } from '../../../kafka/protocol/records/record-iterator.ts';
+import { readTopic, type TopicRecord } from '../../testing/read-topic.ts';
 
 export const bytesOf = (text: string) => new TextEncoder().encode(text);
 export const textOf = (bytes: Uint8Array | null) => bytes && new TextDecoder().decode(bytes);
@@ -77,28 +76,9 @@ export class MirroredCluster {
   }
 
   /** Returns a topic's records by partition. None if it does not exist. */
-  async records(topic: string): Promise<readonly (DecodedRecord & { partition: number })[]> {
+  async records(topic: string): Promise<readonly TopicRecord[]> {
     if ((await this.withAdmin((admin) => admin.describeTopics([topic]))).length === 0) return [];
-    const consumer = new Consumer(this.#ports, {
-      ...this.#client,
-      'auto.offset.reset': 'earliest',
-    });
-    try {
-      const partitions = await consumer.partitionsFor(topic);
-      const timestamp = specialTimestamps.latest;
-      const ends = await consumer.offsetsForTimes(
-        partitions.map((each) => ({ ...each, timestamp })),
-      );
-      consumer.assign(partitions);
-      const polled = [];
-      while (ends.some((end) => (consumer.position(end) ?? 0) < end.offset))
-        polled.push(...(await consumer.poll(100)));
-      return polled
-        .toSorted((x, y) => x.partition - y.partition)
-        .flatMap(({ partition, records }) => records.map((record) => ({ ...record, partition })));
-    } finally {
-      await consumer.close();
-    }
+    return await readTopic(this.#ports, this.#client, topic);
   }
 
   untilRecords(topic: string, count: number): Promise<void> {
