@@ -90,7 +90,11 @@ export type SavingState =
   /** Another tab now saves under this lab's id, or has deleted the lab. These machines are no longer saved. */
   | { readonly kind: 'taken-over' }
   /** These partitions will be empty when the lab comes back. */
-  | { readonly kind: 'too-large'; readonly partitions: readonly string[] };
+  | {
+      readonly kind: 'too-large';
+      readonly partitions: readonly string[];
+      readonly limitBytes: number;
+    };
 
 export interface FileContent {
   readonly content: string | Uint8Array;

@@ -322,7 +322,7 @@ export class LabSaver {
     const { paths: left, names } = leaveOut(sizes, this.#limitBytes);
     if (names.join() !== this.#tooLarge.join()) {
       this.#tooLarge = names;
-      this.#options.onState({ kind: 'too-large', partitions: names });
+      this.#options.onState({ kind: 'too-large', partitions: names, limitBytes: this.#limitBytes });
     }
     if (left.size === 0) return changed;
     return changed.filter(({ path }) => !left.has(path) && !left.has(folderOf(path)));

@@ -185,7 +185,7 @@ export const en = {
   notKept:
     'This browser cannot save your machines: {reason} They are lost when you leave this page.',
   tooLarge:
-    'The browser cannot save this many records. If you reload the page, these partitions will be empty: {partitions}.',
+    'This browser saves up to {size} MiB of a lab. If you reload the page, these partitions will be empty: {partitions}.',
   stepIsGone: 'This step is no longer part of the lesson.',
   startFresh: 'Start again',
   drawingTopic: 'topic {topic}',

@@ -180,7 +180,7 @@ export const zh: LessonTexts = {
   storageFull: '存储空间已满。',
   notKept: '这个浏览器无法保存你的机器：{reason}离开本页后它们就会消失。',
   tooLarge:
-    '{partitions} 的记录太多，无法保存。重新打开页面后，这些分区会清空，条数从 0 重新计算。',
+    '这个浏览器最多为一个实验保存 {size} MiB。重新打开页面后，{partitions} 会清空，条数从 0 重新计算。',
   stepIsGone: '本课已不包含这一步。',
   startFresh: '重来',
   drawingTopic: '主题 {topic}',

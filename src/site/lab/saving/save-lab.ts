@@ -193,8 +193,9 @@ export class LabSaving implements HeldLab {
       this.#withdrawSizeNote();
       this.#isPartial = partitions !== '' && !this.#lab.hasTestData;
       this.#showStatus(sandbox);
+      const size = Math.round(state.limitBytes / 2 ** 20);
       if (this.#isPartial)
-        this.#withdrawSizeNote = notes.show({ text: fill(text.tooLarge, { partitions }) });
+        this.#withdrawSizeNote = notes.show({ text: fill(text.tooLarge, { partitions, size }) });
       return;
     }
     this.#isLost = state.kind !== 'kept';
