@@ -38,6 +38,8 @@ export const gap = 6;
 /** 8 px of padding. dockview's rounding can take another two. */
 const terminalPadding = 11;
 const runningRows = 6;
+/** A consumer shows the results of what the learner does in other panes. */
+const consumerRowsMin = 3;
 const outputRowsMax = 15;
 const feedingRows: Need = { least: 3, full: 3 };
 /** Twenty lines of code, a web page, or the performance charts with three runs. */
@@ -105,9 +107,13 @@ function isView(pane: string): boolean {
 function orderOf(shown: readonly string[], { order, output }: Use): readonly string[] {
   const [focus = '', ...rest] = [...order.filter((pane) => shown.includes(pane)), ...shown];
   const running = rest.filter((pane) => output.get(pane)?.isRunning);
-  const consumers = running.filter((pane) => output.get(pane)?.command.includes('-consumer'));
+  const consumers = running.filter((pane) => isConsumer(output.get(pane)));
   const fed = isProducer(output.get(focus)) ? [...consumers, ...running] : [];
   return [...new Set([focus, ...fed.slice(0, 1), ...rest])];
+}
+
+function isConsumer(output: Output | undefined): boolean {
+  return output?.command.includes('-consumer') ?? false;
 }
 
 /** A producer that has printed an error needs its own terminal's rows. */
@@ -138,9 +144,10 @@ function needOf(pane: string, order: readonly string[], use: Use, metrics: Metri
 /** Returns a terminal's need in rows. With `isAlone`, no editor, page or drawing competes with it. */
 function rowsOf(output: Output | undefined, hasFocus: boolean, isAlone: boolean): Need {
   const rows = output?.isRunning ? runningRows : Math.min(output?.rows ?? 0, outputRowsMax);
-  if (!hasFocus) {
-    const least = output?.isRunning ? 1 : 2;
-    return output === undefined ? { least: 0, full: 2 } : { least, full: rows };
-  }
-  return { least: 3, full: isAlone ? outputRowsMax : Math.max(rows, runningRows) };
+  if (hasFocus) return { least: 3, full: isAlone ? outputRowsMax : Math.max(rows, runningRows) };
+  if (output === undefined) return { least: 0, full: 2 };
+  if (!output.isRunning) return { least: 2, full: rows };
+  if (isConsumer(output)) return { least: consumerRowsMin, full: rows };
+  // A producer only waits at its prompt.
+  return { least: 1, full: isProducer(output) ? 1 : rows };
 }
