@@ -24,9 +24,14 @@ export async function openUnwatchedTab(): Promise<UnwatchedTab> {
     `--user-data-dir=${directory}`,
     'about:blank',
   ]);
-  const child = spawn(executablePath, args, { stdio: ['ignore', 'ignore', 'pipe'] });
-  const exitTask = atExit(() => child.kill());
-  const exit = once(child, 'exit');
+  // The executable can be a script that passes on no signal, so the whole process group gets it.
+  const child = spawn(executablePath, args, {
+    stdio: ['ignore', 'ignore', 'pipe'],
+    detached: true,
+  });
+  const kill = () => child.exitCode === null && child.pid !== undefined && process.kill(-child.pid);
+  const exitTask = atExit(kill);
+  const exit = once(child, 'close');
   const endpoint = await new Promise<string>((resolve, reject) => {
     child.stderr.on('data', (text) => /ws:\S+/.exec(`${text}`)?.forEach(resolve));
     child.once('exit', () => reject(new BenchError('Chromium has not started.')));
@@ -41,7 +46,7 @@ export async function openUnwatchedTab(): Promise<UnwatchedTab> {
     },
     async close() {
       exitTask.dispose();
-      child.kill();
+      kill();
       await exit;
       rmSync(directory, { recursive: true, force: true, maxRetries: 10 });
     },
