@@ -1,8 +1,11 @@
+import { recycleBuffer, takeBuffer } from '../../base/buffer-lifetime.ts';
 import { resolvePath } from '../../base/paths.ts';
+import { joinChunks } from '../../kafka/protocol/byte-writer.ts';
 import { Config, type ConfigDef } from '../api/config-def.ts';
 import type { SinkConnectorPlugin } from '../api/connector.ts';
 import { ConnectError } from '../api/errors.ts';
 import type { SinkRecord } from '../api/record.ts';
+import { toUtf8 } from '../converters/utf8.ts';
 import { valueText } from '../data/value-text.ts';
 
 const configDef: ConfigDef = [
@@ -16,7 +19,7 @@ const configDef: ConfigDef = [
   },
 ];
 
-const encoder = new TextEncoder();
+const lineFeed = Uint8Array.of(0x0a);
 
 export const fileSink: SinkConnectorPlugin = {
   className: 'org.apache.kafka.connect.file.FileStreamSinkConnector',
@@ -28,16 +31,25 @@ export const fileSink: SinkConnectorPlugin = {
     }),
   async startTask(properties, { ports }) {
     const filename = new Config(configDef, properties).string('file');
-    if (filename === '') return { put: (records) => ports.stdout.write(linesOf(records)) };
+    if (filename === '')
+      return { put: (records) => ports.stdout.write(`${records.map(lineOf).join('\n')}\n`) };
     const path = resolvePath(ports.cwd, filename);
     await ports.files.append(path, new Uint8Array(0)).catch((cause: unknown) => {
       const message = `Couldn't find or create file '${filename}' for FileStreamSinkTask`;
       throw new ConnectError(message, { cause });
     });
-    return { put: (records) => ports.files.append(path, encoder.encode(linesOf(records))) };
+    return {
+      async put(records) {
+        // Joining bytes is much faster than joining the lines and encoding the result.
+        const parts = records.flatMap((record) => [toUtf8(lineOf(record)), lineFeed]);
+        const bytes = joinChunks(parts, takeBuffer);
+        await ports.files.append(path, bytes);
+        recycleBuffer(bytes);
+      },
+    };
   },
 };
 
-function linesOf(records: readonly SinkRecord[]): string {
-  return `${records.map(({ valueSchema, value }) => valueText(valueSchema, value)).join('\n')}\n`;
+function lineOf({ valueSchema, value }: SinkRecord): string {
+  return valueText(valueSchema, value);
 }
