@@ -116,4 +116,5 @@ test('three nodes write more than the memory holds, and their replicas are equal
   expect(first.match(/^\w{32} /gm)).toHaveLength(6);
   expect([await sums('worker2'), await sums('worker3')]).toEqual([first, first]);
   await page.getByText('最大的几个分区不会保留。').waitFor();
+  await page.getByText(/最多为一个实验保存 \d+ MiB/).waitFor();
 });

@@ -172,3 +172,15 @@ test('without an editor in view, each file is a tab of its own machine’s termi
     shown.map((machine) => [machine, `file:${machine}:/a.properties`]),
   );
 });
+
+test('while the learner edits, a consumer keeps three lines and a waiting producer one', () => {
+  const output = {
+    worker1: running('kafka-console-producer.sh'),
+    'worker1-2': running('node WordCount.ts'),
+    'worker1-3': running('kafka-console-consumer.sh'),
+  };
+  const shown = ['editor', ...Object.keys(output)];
+  const sizes = arranged(shown, { focus: 'editor', output });
+  expect(Object.values(rowsOf(sizes))).toEqual([1, 1, 3]);
+  expect(heightOf(sizes, 'editor')).toBeGreaterThan(16 * 18);
+});
