@@ -4,7 +4,7 @@ import { fill } from '../../../../ui/translate.ts';
 import type { PanelTexts } from '../../../i18n/en/panel.ts';
 import '../../../styles/panels.css';
 import '../../../styles/topology.css';
-import { Button } from '../../../../ui/controls/button.tsx';
+import { IconButton } from '../../../../ui/controls/button.tsx';
 import { useRepeat } from '../../controls.tsx';
 import type { Pane } from '../../panes/pane.ts';
 import { viewPane } from '../../panes/view-pane.tsx';
@@ -38,15 +38,18 @@ function TopologyActions({ instances, shown: { value: shown }, text }: Topology)
   const arePaused = shown.some(isPaused);
   return (
     <span class="topology-bar">
-      <Button
+      <IconButton
+        icon={arePaused ? 'run' : 'pause'}
+        label={arePaused ? text.resumeStreams : text.pauseStreams}
         isEnabled={shown.at(-1)?.isRunning === true}
         onClick={() => instances.setPaused(!arePaused)}
-      >
-        {arePaused ? text.resumeStreams : text.pauseStreams}
-      </Button>
-      <Button isEnabled={shown.some(canStep)} onClick={() => instances.step()}>
-        {text.stepRecord}
-      </Button>
+      />
+      <IconButton
+        icon="step"
+        label={text.stepRecord}
+        isEnabled={shown.some(canStep)}
+        onClick={() => instances.step()}
+      />
     </span>
   );
 }
