@@ -68,14 +68,35 @@ test.each(['lab.test', 'localhost'])(
 test('after a reload, the page names an emptied partition, and a test in the background does not run again', async () => {
   const { page, exec } = await startLab('lab.test');
   await exec(perfTest(220_000));
+  await exec(
+    `kafka-consumer-groups.sh ${kafka} --group g --topic test --reset-offsets --to-latest --execute`,
+  );
+  await exec(
+    'until grep -q "test 0 220000" /tmp/kraft-combined-logs/replication-offset-checkpoint; do sleep 0.2; done',
+  );
+  await page.getByText('最大的几个分区不会保留。').waitFor();
+  expect(await page.getByText('最多为一个实验保存').count()).toBe(0);
   await page.locator('.xterm', { hasText: 'learner@' }).click();
-  await page.keyboard.type(`${perfTest(100_000).replace('--throughput -1', '--throughput 1')} &\n`);
+  await page.keyboard.type(
+    `${perfTest(100_000).replace('--throughput -1', '--throughput 1').replace('--topic test', '--topic slow')} &\n`,
+  );
   await exec('until jps | grep -q ProducerPerformance; do sleep 0.2; done');
   await untilLabIsSaved(page);
   await page.reload();
   await page.getByText('test-0 的记录太多，没能保存').waitFor();
   await page.locator('.xterm-rows', { hasText: '已随页面结束' }).first().waitFor();
   expect(await exec('jps')).not.toContain('ProducerPerformance');
+  // Offsets continue, so the group neither gets a negative lag nor misses the next record.
+  await exec(`echo next | kafka-console-producer.sh ${kafka} --topic test`);
+  expect(await exec(`kafka-consumer-groups.sh ${kafka} --group g --describe`)).toMatch(
+    / 220000 +220001 +1 /,
+  );
+  expect(
+    await exec(`kafka-console-consumer.sh ${kafka} --topic test --group g --max-messages 1`),
+  ).toBe('next\n');
+  // A topic of the learner's own gets a warning, even in a lesson on perf tests.
+  await exec(perfTest(220_000).replace('--topic test', '--topic mine'));
+  await page.getByText('mine-0 会清空').waitFor();
 });
 
 test.each(['lab.test', 'localhost'])(

@@ -1,6 +1,7 @@
 import { FileError } from '../../../base/file-system.ts';
 import { ProcessError } from '../../../base/program.ts';
 import type { RestoredLab } from '../provider.ts';
+import { restoreEmptiedLogs } from './emptied-logs.ts';
 import type { KernelServices } from './kernel-services.ts';
 import {
   type SavedDaemon,
@@ -24,7 +25,9 @@ export async function restoreLab(
   const pagesOf = Map.groupBy(pages, ({ file }) => file);
   for (const [name, saved] of Object.entries(index.machines)) {
     const machine = kernel.machines.get(name);
-    if (machine !== undefined) await restoreFiles(machine, saved, { pagesOf, onFile });
+    if (machine === undefined) continue;
+    await restoreFiles(machine, saved, { pagesOf, onFile });
+    await restoreEmptiedLogs(machine.files, index.tooLarge);
   }
   for (const { from, to, ...change } of index.faults) {
     kernel.switchboard.setLink({ from, to, change, both: false });

@@ -179,8 +179,7 @@ export const zh: LessonTexts = {
   stepNotKept: '浏览器的存储空间已满或被禁用，无法保存这一步。在关闭此标签页之前，它仍算通过。',
   storageFull: '存储空间已满。',
   notKept: '这个浏览器无法保存你的机器：{reason}离开本页后它们就会消失。',
-  tooLarge:
-    '这个浏览器最多为一个实验保存 {size} MiB。重新打开页面后，{partitions} 会清空，条数从 0 重新计算。',
+  tooLarge: '这个浏览器最多为一个实验保存 {size} MiB。重新打开页面后，{partitions} 会清空。',
   stepIsGone: '本课已不包含这一步。',
   startFresh: '重来',
   drawingTopic: '主题 {topic}',

@@ -27,8 +27,8 @@ import { type SavedScreens, saveScreens } from './saved-screens.ts';
 
 interface SavingLab {
   readonly lesson: LessonVersion;
-  /** The lesson fills its topics with a perf tool's generated records. */
-  readonly hasTestData: boolean;
+  /** The lesson fills these with generated records, so their loss needs no warning. */
+  readonly testTopics: ReadonlySet<string>;
   readonly slot: () => string;
   /** Makes later starts of the machines use this slot. */
   readonly setSlot: (slot: string) => void;
@@ -41,6 +41,8 @@ interface SavingLab {
   readonly sandbox: () => Sandbox | undefined;
   readonly screens: () => SavedScreens;
 }
+
+type TooLarge = Extract<SavingState, { kind: 'too-large' }>;
 
 /** The longest time in milliseconds that a click on a link waits until the machines are saved. */
 const leaveDeadlineMs = 2_000;
@@ -57,11 +59,13 @@ const manage = { label: words.manage, run: () => void open(siteUrl(`${lang}/prog
 export class LabSaving implements HeldLab {
   readonly #lab: SavingLab;
   #isLost = false;
-  /** Some of the learner's partitions are too large to save. */
+  /** Some partitions are too large to save. */
   #isPartial = false;
   /** The slot that another tab has taken from these machines. */
   #takenSlot: string | undefined;
   #replaced = Promise.withResolvers<void>();
+  /** The learner may have dismissed it, so it returns only with other partitions. */
+  #sizeWarning = '';
   #withdrawSizeNote = () => {};
   #withdrawFailure = () => {};
 
@@ -129,11 +133,14 @@ export class LabSaving implements HeldLab {
     this.#replaced = Promise.withResolvers();
     this.#isLost = false;
     this.#isPartial = false;
+    this.#sizeWarning = '';
     this.#withdrawFailure();
     if (this.#takenSlot !== undefined) useSlot(this.#lab.slot());
     this.#takenSlot = undefined;
     announceLease(this.#lab.slot());
-    sandbox.onSaving((state) => this.#say(state, sandbox));
+    sandbox.onSaving((state) =>
+      state.kind === 'too-large' ? this.#sayTooLarge(state, sandbox) : this.#say(state, sandbox),
+    );
   }
 
   /** Says what the learner should know about the lab's slot. */
@@ -184,20 +191,8 @@ export class LabSaving implements HeldLab {
     this.#withdrawFailure = notes.show({ text: words.takenOver, actions, isFailure: true });
   }
 
-  #say(state: SavingState, sandbox: Sandbox): void {
+  #say(state: Exclude<SavingState, TooLarge>, sandbox: Sandbox): void {
     const { notes, text } = this.#lab;
-    if (state.kind === 'too-large') {
-      const partitions = state.partitions
-        .filter((name) => !name.startsWith(scratchPrefix))
-        .join(', ');
-      this.#withdrawSizeNote();
-      this.#isPartial = partitions !== '' && !this.#lab.hasTestData;
-      this.#showStatus(sandbox);
-      const size = Math.round(state.limitBytes / 2 ** 20);
-      if (this.#isPartial)
-        this.#withdrawSizeNote = notes.show({ text: fill(text.tooLarge, { partitions, size }) });
-      return;
-    }
     this.#isLost = state.kind !== 'kept';
     this.#showStatus(sandbox);
     this.#withdrawFailure();
@@ -210,6 +205,22 @@ export class LabSaving implements HeldLab {
         ...(isFull && { actions: [manage, { label: text.goOn, run() {} }] }),
       });
     }
+  }
+
+  #sayTooLarge(state: TooLarge, sandbox: Sandbox): void {
+    const { notes, text, testTopics } = this.#lab;
+    const leftOut = state.partitions.filter((name) => !name.startsWith(scratchPrefix));
+    this.#isPartial = 0 < leftOut.length;
+    this.#showStatus(sandbox);
+    const partitions = leftOut
+      .filter((name) => !testTopics.has(name.replace(/-\d+$/, '')))
+      .join(', ');
+    const size = Math.round(state.limitBytes / 2 ** 20);
+    const warning = partitions === '' ? '' : fill(text.tooLarge, { partitions, size });
+    if (warning === this.#sizeWarning) return;
+    this.#sizeWarning = warning;
+    this.#withdrawSizeNote();
+    if (warning !== '') this.#withdrawSizeNote = notes.show({ text: warning });
   }
 
   #showStatus(sandbox: Sandbox): void {
