@@ -2,9 +2,12 @@ import { expect, test } from 'vitest';
 import { runInTerminal } from './run-in-terminal.ts';
 import { ShellWatch } from './shell-watch.ts';
 
-test('a command keeps its status when the next one fails in the same piece of output', async () => {
+function terminalAtPrompt() {
   const shell = new ShellWatch();
-  shell.read('A;aid=1');
+  const read = (...marks) => {
+    for (const mark of marks) shell.read(`${mark};aid=1`);
+  };
+  read('A');
   const view = {
     shell,
     type: (keys) => shell.onKeys(keys.replaceAll('\n', '\r')),
@@ -13,7 +16,21 @@ test('a command keeps its status when the next one fails in the same piece of ou
     scrollUpTo() {},
   };
   const terminals = { terminal: () => view, select() {} };
-  const { result } = await runInTerminal(terminals, { command: 'true' });
-  for (const mark of ['C', 'D;0', 'A', 'C', 'D;127', 'A']) shell.read(`${mark};aid=1`);
+  return { read, run: (command) => runInTerminal(terminals, { command }) };
+}
+
+test('a command keeps its status when the next one fails in the same piece of output', async () => {
+  const { read, run } = terminalAtPrompt();
+  const { result } = await run('true');
+  read('C', 'D;0', 'A', 'C', 'D;127', 'A');
   expect((await result).status).toBe(0);
+});
+
+test('the prompt after a Ctrl-C that missed the last program does not end the next one', async () => {
+  const { read, run } = terminalAtPrompt();
+  const { result } = await run('node A.ts');
+  read('A');
+  await new Promise((resolve) => setImmediate(resolve));
+  read('C', 'D;1', 'A');
+  expect((await result).status).toBe(1);
 });

@@ -4,7 +4,10 @@ import type { TerminalView } from './terminal-view.ts';
 
 /** How long a new shell may take to show its prompt, and a program to end after Ctrl-C. */
 const promptDeadlineMs = 10_000;
-/** Between the lines of a command with several lines, the prompt is there for a moment. */
+/**
+ * A prompt can be there for a moment: between the lines of a command, and after a Ctrl-C that came too late for the
+ * program before.
+ */
 const settledMs = 200;
 /** The learner has watched the output of a longer command go by, and wants its end. */
 const watchedMs = 15_000;
@@ -100,7 +103,8 @@ async function typeAndWait(view: TerminalView, command: string): Promise<Command
     ownStatus !== undefined || isIdle(view) || (hasRun && view.shell.state === 'typing');
   do {
     await until(view, hasEnded, Number.POSITIVE_INFINITY);
-    if (command.includes('\n')) await new Promise((resolve) => setTimeout(resolve, settledMs));
+    if (!hasRun || command.includes('\n'))
+      await new Promise((resolve) => setTimeout(resolve, settledMs));
   } while (!hasEnded());
   const status = ownStatus ?? view.shell.status;
   view.shell.removeEventListener('change', markStart);
