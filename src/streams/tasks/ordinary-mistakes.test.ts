@@ -68,9 +68,20 @@ test.each([
   }
   const warnings = kafka.warnings.filter((each) => each.startsWith('The topology has changed'));
   expect(warnings).toHaveLength(count);
-  for (const each of warnings)
-    expect(each).toMatch(/uses app-\S+01-changelog, and creates app-\S+02-changelog/);
+  for (const each of warnings) expect(each).toMatch(/Now unused: app-\S+01-changelog$/);
 });
+
+test.each([
+  ['wordsinput', 'wordsinput. Did you mean words-input? If not, create them'],
+  ['words-outpt', 'words-outpt. Create them'],
+])(
+  'the missing source %s is compared with the topics that the program does not use',
+  async (topic, message) => {
+    const kafka = await StreamsCluster.start({ 'words-input': 1, 'words-output': 1 });
+    const streams = kafka.instance((b) => b.stream(topic).to('words-output'));
+    await expect(kafka.run(streams.start())).rejects.toThrow(message);
+  },
+);
 
 describe('64-bit ids in JSON', () => {
   const join = (json: typeof text, id: bigint) => {

@@ -1,4 +1,5 @@
 import type { Logger } from '../../base/logger.ts';
+import { nearestName } from '../../base/nearest-name.ts';
 import type { Admin } from '../../kafka/client/admin/admin.ts';
 import type { NewTopic } from '../../kafka/client/admin/admin-types.ts';
 import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
@@ -39,7 +40,7 @@ export async function prepareTopics(
   }
   const unused = unusedTopics(existing, internalTopics, settings.applicationId);
   if (0 < missing.length && 0 < unused.length)
-    logger?.log('WARN', logSource, changedTopology(unused, missing));
+    logger?.log('WARN', logSource, changedTopology(unused));
   await Promise.all(missing.map((topic) => createTopic(admin, topic)));
   const sources = new Set(plan.subTopologies.flatMap((each) => [...each.sources.keys()]));
   const partitionCounts = new Map([...existing].filter(([name]) => sources.has(name)));
@@ -71,8 +72,17 @@ async function checkSources(
     (topic) =>
       `  kafka-topics.sh --bootstrap-server ${properties['bootstrap.servers']} --create --topic ${topic}`,
   );
+  const written = [...plan.builder.nodes.values()].flatMap((node) =>
+    node.kind === 'sink' ? node.topic : [],
+  );
+  const others = [...existing.keys()].filter(
+    (topic) => !external.includes(topic) && !written.includes(topic),
+  );
+  const similar = missing.flatMap((topic) => nearestName(topic, others) ?? []);
+  const advice =
+    similar.length === 0 ? 'Create' : `Did you mean ${similar.join(', ')}? If not, create`;
   throw new MissingSourceTopicException(
-    `One or more source topics were missing: ${missing.join(', ')}. Create them before you start the application:\n${commands.join('\n')}`,
+    `One or more source topics were missing: ${missing.join(', ')}. ${advice} them before you start the application:\n${commands.join('\n')}`,
   );
 }
 
@@ -93,9 +103,8 @@ function unusedTopics(
   );
 }
 
-function changedTopology(unused: readonly string[], created: readonly NewTopic[]): string {
-  const names = created.map(({ name }) => name);
-  return `The topology has changed, and its new stores start empty. It no longer uses ${unused.join(', ')}, and creates ${names.join(', ')}. To process all input again, run kafka-streams-application-reset.sh or use another application.id. To keep state across changes, name stores with Materialized.as and repartitions with Grouped.as.`;
+function changedTopology(unused: readonly string[]): string {
+  return `The topology has changed, and its new stores start empty. To process all input again, run kafka-streams-application-reset.sh. To keep state, use Materialized.as and Grouped.as. Now unused: ${unused.join(', ')}`;
 }
 
 /** Another instance may be creating the same topics. */
