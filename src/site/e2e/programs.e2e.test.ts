@@ -56,7 +56,7 @@ describe('a program in the editor, with the network off', () => {
     for (const _ of 'console.log(1，2)') await page.keyboard.press('Backspace');
     await page.locator('.cm-lintRange-error').first().waitFor({ state: 'detached' });
     const wide = `echo 'const a = { key: "，"， value: 1 };' > /tmp/wide.ts; node /tmp/wide.ts 2>&1`;
-    expect(await exec(wide)).toContain('， is Chinese punctuation (中文标点). Type , instead.');
+    expect(await exec(wide)).toContain('， is Chinese punctuation. Type , instead.');
 
     // Any other error is explained below its line, and a missing name can be imported.
     await page.keyboard.insertText("Materialized.as('counts');\n");
@@ -86,7 +86,12 @@ describe('a program in the editor, with the network off', () => {
         .locator('.cm-line')
         .last()
         .hover({ position: { x: 55, y: 10 }, scroll: 'none' });
-      await page.locator('.type-hint', { hasText: hint }).waitFor();
+      const tooltip = page.locator('.type-hint', { hasText: hint });
+      await tooltip.waitFor();
+      const { y: top } = await page.locator('.cm-editor').boundingBox();
+      await expect.poll(async () => (await tooltip.boundingBox()).y).toBeGreaterThanOrEqual(top);
+      await page.keyboard.type(' ');
+      await tooltip.waitFor({ state: 'detached' });
       await page.mouse.move(0, 0);
     }
   });

@@ -1,7 +1,5 @@
 import { transform } from 'sucrase';
-import { isJava } from '../../../base/is-java.ts';
 import { directoryName, resolvePath } from '../../../base/paths.ts';
-import { asciiTwinOf } from '../../../base/wide-punctuation.ts';
 import { type labPackageNames, packagesPath } from '../node-modules.ts';
 import { builtinModules } from './builtin-modules.ts';
 import { watchGrowth } from './growth-watch.ts';
@@ -9,6 +7,7 @@ import { loadKafkajs } from './kafkajs-loader.js';
 import type { MirrorFiles } from './mirror-files.ts';
 import { evaluateFile } from './program-frames.ts';
 import { nodeRuntime } from './runtime.ts';
+import { syntaxError } from './syntax-error.ts';
 import { createLoopWatch, withWatchedLoops } from './watched-loops.ts';
 
 interface LoadedModule {
@@ -197,7 +196,7 @@ function compile(text: string, filename: string, isEntry: boolean): Compiled {
       filePath: filename,
     }).code;
   } catch (error) {
-    throw syntaxError(error as Error, filename, text);
+    throw syntaxError(error as Error, { filename, text }, nodeRuntime().context.env);
   }
   return toFunction(code, filename, isEntry);
 }
@@ -205,30 +204,6 @@ function compile(text: string, filename: string, isEntry: boolean): Compiled {
 function toFunction(code: string, filename: string, isEntry: boolean): Compiled {
   const head = `(${isEntry ? 'async ' : ''}function(exports,require,module,__filename,__dirname,__meta,__loop,__grow){`;
   return evaluateFile(`${head}${code}\n})`, filename) as Compiled;
-}
-
-const javaAdvice =
-  'This file is Java, and the lab has no JVM. In a .ts file, the editor offers the program in TypeScript.';
-
-function syntaxError(error: Error, filename: string, text: string): Error {
-  const [, line = '', column = ''] = /\((\d+):(\d+)\)/.exec(error.message) ?? [];
-  const message = error.message
-    .replace(/^Error transforming [^:]*: /, '')
-    .replace(/ \(\d+:\d+\)$/, '');
-  const result = new SyntaxError(message);
-  result.stack = `${filename}:${line}:${column}\n\nSyntaxError: ${message}`;
-  const sign =
-    text
-      .split('\n')
-      [Number(line) - 1]?.slice(Number(column) - 1)
-      .trimStart()[0] ?? '';
-  const ascii = asciiTwinOf(sign);
-  if (isJava(text)) result.stack += `\n\n${javaAdvice}`;
-  else if (text.split('\n')[Number(line) - 1]?.includes('->'))
-    result.stack += '\n\nIn TypeScript, a lambda’s arrow (箭头) is =>, not ->.';
-  else if (ascii)
-    result.stack += `\n\n${sign} is Chinese punctuation (中文标点). Type ${ascii} instead.`;
-  return result;
 }
 
 function notFound(name: string, from: string | undefined): Error {

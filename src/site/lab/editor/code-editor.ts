@@ -18,6 +18,8 @@ import {
   highlightActiveLine,
   keymap,
   lineNumbers,
+  type Rect,
+  tooltips,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { EditHow } from '../running-lab.ts';
@@ -189,6 +191,7 @@ export class CodeEditor {
       syntaxHighlighting(highlightStyle),
       languageOf(path),
       this.#checks.of([]),
+      tooltips({ tooltipSpace: belowToolbar }),
       diffField,
       notesField,
       markedLinesField,
@@ -240,6 +243,12 @@ export class CodeEditor {
 /** The editor ends lines as Linux does. A file from Windows is not unsaved just for that. */
 function withLineFeeds(text: string): string {
   return text.replace(/\r\n?/g, '\n');
+}
+
+/** Keeps tooltips off the buttons above the editor. */
+function belowToolbar({ dom }: EditorView): Rect {
+  const { clientWidth: right, clientHeight: bottom } = document.documentElement;
+  return { top: Math.max(0, dom.getBoundingClientRect().top), left: 0, right, bottom };
 }
 
 function languageOf(path: string): Extension {

@@ -91,7 +91,7 @@ export async function typeCheck(
     autocompletion({
       override: [({ pos, explicit }) => complete(worker, path, { pos, explicit })],
     }),
-    hoverTooltip(async (_view, pos) => await typeAt(worker, path, pos)),
+    hoverTooltip(async (_view, pos) => await typeAt(worker, path, pos), { hideOnChange: true }),
     keymap.of(lintKeymap),
   ];
 }

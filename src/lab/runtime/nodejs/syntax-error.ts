@@ -1,0 +1,47 @@
+import { isJava } from '../../../base/is-java.ts';
+import { asciiTwinOf } from '../../../base/wide-punctuation.ts';
+
+interface Advice {
+  readonly en: string;
+  readonly zh: string;
+}
+
+/** Turns the transpiler's error into Node's, with advice in the learner's language. */
+export function syntaxError(
+  error: Error,
+  { filename, text }: { readonly filename: string; readonly text: string },
+  env: Readonly<Record<string, string | undefined>>,
+): Error {
+  const [, line = '', column = ''] = /\((\d+):(\d+)\)/.exec(error.message) ?? [];
+  const message = error.message
+    .replace(/^Error transforming [^:]*: /, '')
+    .replace(/ \(\d+:\d+\)$/, '');
+  const result = new SyntaxError(message);
+  result.stack = `${filename}:${line}:${column}\n\nSyntaxError: ${message}`;
+  const advice = adviceFor(text, Number(line), Number(column));
+  if (advice) result.stack += `\n\n${advice[env['LANGUAGE']?.startsWith('zh') ? 'zh' : 'en']}`;
+  return result;
+}
+
+function adviceFor(text: string, line: number, column: number): Advice | undefined {
+  if (isJava(text)) {
+    return {
+      en: 'This file is Java, and the lab has no JVM. In a .ts file, the editor offers the program in TypeScript.',
+      zh: '这是 Java 代码，而实验里没有 JVM。放进 .ts 文件后，编辑器可以把它换成 TypeScript。',
+    };
+  }
+  const source = text.split('\n')[line - 1] ?? '';
+  if (source.includes('->')) {
+    return {
+      en: 'In TypeScript, a lambda’s arrow is =>, not ->.',
+      zh: 'TypeScript 的 lambda 箭头是 =>，不是 ->。',
+    };
+  }
+  const sign = source.slice(column - 1).trimStart()[0] ?? '';
+  const ascii = asciiTwinOf(sign);
+  if (!ascii) return undefined;
+  return {
+    en: `${sign} is Chinese punctuation. Type ${ascii} instead.`,
+    zh: `${sign} 是中文标点。请切换到英文输入，改成 ${ascii}`,
+  };
+}
