@@ -1,5 +1,6 @@
 import { readLessonContext } from '../islands/lesson-context.ts';
 import { readAllRuns } from '../islands/run-store.ts';
+import { storeAddedPane } from '../lab/panes/own-layout.ts';
 import { consume, create, produce } from './example-commands.ts';
 import { pageLab, pageSandbox, runShown } from './page-lab.ts';
 
@@ -22,6 +23,7 @@ export async function prepareFirstTry(): Promise<void> {
     takesFocus: false,
   });
   await lab.showPane(`topic:${topic}`);
+  storeAddedPane(readLessonContext().lesson.id, `topic:${topic}`, true);
   await lab.showPane('worker1');
   // The visitor may have begun to type.
   if (/\$\s*$/.test(lab.screen('worker1'))) await runShown(produce(topic, 'hello'));
