@@ -46,7 +46,10 @@ export async function runCommand(run: CommandRun, wish?: Wish): Promise<void> {
   try {
     const outcome = await startCommand(run, wish ?? (ifBusy as TerminalCommand['ifBusy']));
     if (outcome.kind === 'busy') return offerOthers(run, outcome.running);
-    if (isInText) addButton(command, text.openLab, openLab);
+    if (isInText) {
+      addButton(command, text.openLab, openLab);
+      showResult(command);
+    }
     clearFailures((other) => sourceOf(other) === sourceOf(command));
     // Input for a program has no status of its own.
     const result = await (ifBusy === 'type' ? outcome.result : showProgress(run, outcome));
@@ -186,6 +189,17 @@ function showOutput({ command, context }: CommandRun, { output }: CommandResult)
     command.querySelector('[data-result]')?.append(shown);
   }
   addButton(command, text.openLab, openLab);
+}
+
+/** On a phone, the step's bar can cover what appears below a block. */
+function showResult(command: HTMLElement): void {
+  const result = command.querySelector('[data-result]');
+  // The learner may have scrolled on while the lab was starting.
+  if (
+    command.getBoundingClientRect().top < innerHeight &&
+    0 < command.getBoundingClientRect().bottom
+  )
+    result?.scrollIntoView({ block: 'nearest' });
 }
 
 function openLab(): void {
