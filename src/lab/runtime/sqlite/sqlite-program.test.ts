@@ -31,7 +31,12 @@ test.each([
   [`sqlite3 shop.db 'select * from gone; select 1'; echo $?`, 'Error: no such table: gone\n1\n'],
   [
     `printf 'nonsense;\\nselect 1;\\n' | sqlite3; echo $?`,
-    'Error: near "nonsense": syntax error\n1\n1\n',
+    'Error: near line 1: near "nonsense": syntax error\n1\n1\n',
+  ],
+  [
+    `printf 'select 1;\\r\\n\\r\\n-- next\\r\\nselect *\\r\\n from gone;\\r\\nselect b' > a.sql; sqlite3 shop.db '.read a.sql'; sqlite3 < a.sql`,
+    '1\nError: near line 4: no such table: gone\n'.repeat(2) +
+      'Error: near line 6: no such column: b\n',
   ],
   [
     `echo "select ';' -- a;
@@ -53,7 +58,7 @@ test.each([
   ],
   [
     `printf 'insert into item (name) values (zeroblob(34000000));\\nselect count(*) from item;' | sqlite3 shop.db`,
-    'Error: database or disk is full: a database in a lab has at most 32 MiB\n2\n',
+    'Error: near line 1: database or disk is full: a database in a lab has at most 32 MiB\n2\n',
   ],
 ])('%s', async (script, output) => {
   expect(await openShellLab(new Map())(shop + script)).toBe(output);

@@ -78,17 +78,20 @@ async function readInput(ctx: ProgramContext, session: SqliteSession, file: stri
     history,
     complete: () => ({ replacement: '', length: 0, candidates: [] }),
   });
-  while (!session.hasEnded) {
-    const prompt = session.pending === '' ? 'sqlite> ' : '   ...> ';
-    const outcome = await input.next(isTerminal ? prompt : '');
+  for (let line = 1; !session.hasEnded; line += 1) {
+    const outcome = await input.next(isTerminal ? promptOf(session) : '');
     if (outcome.kind === 'end') break;
     // In a lab, Ctrl-C ends every program, and the page relies on it to run the next command.
     if (outcome.kind === 'interrupt') return;
     if (isTerminal && outcome.text.trim() !== '') history.push(outcome.text);
-    await session.takeLine(outcome.text);
+    await session.takeLine(outcome.text, isTerminal ? undefined : line);
   }
   await session.finish();
   if (isTerminal) session.hasFailed = false;
+}
+
+function promptOf({ pending }: SqliteSession): string {
+  return pending === '' ? 'sqlite> ' : '   ...> ';
 }
 
 function greeting(file: string): string {

@@ -30,39 +30,47 @@ export class SqliteSession {
   readonly #ctx: ProgramContext;
   readonly #database: SqliteConnection;
   #readDepth = 0;
+  /** The number of the line on which `pending` starts. */
+  #firstLine: number | undefined;
 
   constructor(ctx: ProgramContext, database: SqliteConnection) {
     this.#ctx = ctx;
     this.#database = database;
   }
 
-  async takeLine(line: string): Promise<void> {
+  /** An error names the `number` of its statement's first line. Typed lines and arguments have none. */
+  async takeLine(line: string, number?: number): Promise<void> {
     if (this.pending === '' && line.startsWith('.')) return await this.#report(this.#command(line));
+    if (this.pending === '') this.#firstLine = number;
     const { statements, rest } = splitStatements(`${this.pending}${line}\n`);
     this.pending = rest;
-    await this.#report(this.#runAll(statements));
+    await this.#report(this.#runAll(statements), this.#firstLine);
+    if (0 < statements.length) this.#firstLine = number;
   }
 
   /** Runs a last statement that has no semicolon. */
   async finish(): Promise<void> {
     const statements = statementsOf(this.pending);
     this.pending = '';
-    if (!this.hasEnded) await this.#report(this.#runAll(statements));
+    if (!this.hasEnded) await this.#report(this.#runAll(statements), this.#firstLine);
   }
 
   async takeScript(script: string): Promise<void> {
-    for (const line of script.split('\n')) if (!this.hasEnded) await this.takeLine(line);
+    const isFile = 0 < this.#readDepth;
+    for (const [at, line] of script.split('\n').entries())
+      if (!this.hasEnded) await this.takeLine(line, isFile ? at + 1 : undefined);
     await this.finish();
   }
 
-  async #report(work: Promise<void>): Promise<void> {
+  async #report(work: Promise<void>, line?: number): Promise<void> {
     try {
       await work;
     } catch (error) {
       if (!(error instanceof SqliteError)) throw error;
       this.hasFailed = true;
       this.hasEnded ||= this.stopsAtError;
-      await this.#ctx.stderr.write(`Error: ${error.message}\n`);
+      const place = line === undefined ? '' : `near line ${line}: `;
+      await this.#ctx.stderr.write(`Error: ${place}${error.message}\n`);
     }
   }
 
