@@ -71,9 +71,6 @@ test('after a reload, the page names an emptied partition, and a test in the bac
   await exec(
     `kafka-consumer-groups.sh ${kafka} --group g --topic test --reset-offsets --to-latest --execute`,
   );
-  await exec(
-    'until grep -q "test 0 220000" /tmp/kraft-combined-logs/replication-offset-checkpoint; do sleep 0.2; done',
-  );
   await page.getByText('最大的几个分区不会保留。').waitFor();
   expect(await page.getByText('最多为一个实验保存').count()).toBe(0);
   await page.locator('.xterm', { hasText: 'learner@' }).click();

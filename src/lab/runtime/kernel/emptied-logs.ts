@@ -1,26 +1,79 @@
-import { directoryName } from '../../../base/paths.ts';
-import { logFileName } from '../../../kafka/storage/log/log-file-names.ts';
-import type { VirtualFiles } from './virtual-files.ts';
+// A partition that is too large to save comes back as an empty log at its old end offset, as if retention had deleted
+// its records. A log that started at 0 again would end before its groups' committed offsets.
+import { baseName } from '../../../base/paths.ts';
+import {
+  batchLayout,
+  batchOverheadBytes,
+  readInt64,
+} from '../../../kafka/protocol/records/batch-layout.ts';
+import { logFileName, offsetOfFileName } from '../../../kafka/storage/log/log-file-names.ts';
+import { partitionOf } from '../disk/disk-state.ts';
+import type { FileBody } from '../disk/file-body.ts';
+import type { Node, VirtualFiles } from './virtual-files.ts';
 
-/**
- * Gives each partition that was left out an empty log that starts at its last high watermark, as if retention had
- * deleted the records. A log that started at 0 again would end before its groups' committed offsets.
- */
-export async function restoreEmptiedLogs(
-  files: VirtualFiles,
-  leftOut: readonly string[],
-): Promise<void> {
-  if (leftOut.length === 0) return;
-  for (const [path, node] of files.walk('/')) {
-    if (node.kind !== 'file' || !path.endsWith('/replication-offset-checkpoint')) continue;
-    const checkpoint = new TextDecoder().decode(await node.body.read(0, node.body.sizeBytes));
-    for (const [, topic, partition, offset] of checkpoint.matchAll(/^(\S+) (\d+) (\d{1,15})$/gm)) {
-      const name = `${topic}-${partition}`;
-      const directory = `${directoryName(path)}/${name}`;
-      // Another replica of the partition may have been small enough to save.
-      if (!leftOut.includes(name) || files.stat(directory) !== undefined) continue;
-      files.makeDirectory(directory);
-      files.write(`${directory}/${logFileName(Number(offset), '.log')}`, new Uint8Array());
-    }
+/** By a partition's directory. */
+export type EndOffsets = Readonly<Record<string, number>>;
+
+/** A batch usually has 16 KiB, and a broker accepts 1 MiB unless it is told otherwise. */
+const tailSizes = [32_768, 2_097_152, 33_554_432];
+
+/** Most logs do not change between two saves. */
+const known = new WeakMap<FileBody, { readonly sizeBytes: number; readonly offset: number }>();
+
+/** Returns the end offsets of the partitions among these files. Rejects with FileError. */
+export async function readEndOffsets(
+  nodes: readonly (readonly [path: string, node: Node])[],
+): Promise<EndOffsets> {
+  const active = new Map<string, { readonly baseOffset: number; readonly body: FileBody }>();
+  for (const [path, node] of nodes) {
+    const partition = partitionOf(path);
+    const baseOffset = offsetOfFileName(baseName(path), '.log');
+    if (node.kind !== 'file' || !partition || partition.isDeleted || baseOffset === undefined)
+      continue;
+    if ((active.get(partition.folder)?.baseOffset ?? -1) < baseOffset)
+      active.set(partition.folder, { baseOffset, body: node.body });
   }
+  const ends = [...active].map(
+    async ([directory, { baseOffset, body }]) =>
+      [directory, await endOffsetOf(body, baseOffset)] as const,
+  );
+  return Object.fromEntries(await Promise.all(ends));
+}
+
+export function createEmptyLogs(files: VirtualFiles, ends: EndOffsets): void {
+  for (const [directory, offset] of Object.entries(ends)) {
+    // The broker creates a missing log at this offset.
+    if (offset === 0) continue;
+    files.makeDirectory(directory);
+    files.write(`${directory}/${logFileName(offset, '.log')}`, new Uint8Array());
+  }
+}
+
+async function endOffsetOf(segment: FileBody, baseOffset: number): Promise<number> {
+  const { sizeBytes } = segment;
+  const last = known.get(segment);
+  if (last?.sizeBytes === sizeBytes) return last.offset;
+  for (const tailBytes of tailSizes) {
+    const tail = await segment.read(Math.max(0, sizeBytes - tailBytes), tailBytes);
+    const offset = offsetAfterLastBatch(tail, baseOffset);
+    if (offset === undefined) continue;
+    known.set(segment, { sizeBytes, offset });
+    return offset;
+  }
+  return baseOffset;
+}
+
+/** Searches backwards for a batch's header, because following the batches would read the whole segment. */
+function offsetAfterLastBatch(tail: Uint8Array, segmentOffset: number): number | undefined {
+  const view = new DataView(tail.buffer, tail.byteOffset, tail.length);
+  for (let at = tail.length - batchOverheadBytes; 0 <= at; at -= 1) {
+    if (tail[at + batchLayout.magic] !== 2) continue;
+    const offset = readInt64(view, at + batchLayout.baseOffset);
+    const count = view.getInt32(at + batchLayout.recordCount);
+    const isInSegment = segmentOffset <= offset && offset - segmentOffset < 2 ** 31;
+    const isCounted = 0 < count && count === view.getInt32(at + batchLayout.lastOffsetDelta) + 1;
+    if (isInSegment && isCounted && count < view.getInt32(at + batchLayout.batchLength))
+      return offset + count;
+  }
+  return undefined;
 }

@@ -1,7 +1,7 @@
 import { FileError } from '../../../base/file-system.ts';
 import { ProcessError } from '../../../base/program.ts';
 import type { RestoredLab } from '../provider.ts';
-import { restoreEmptiedLogs } from './emptied-logs.ts';
+import { createEmptyLogs } from './emptied-logs.ts';
 import type { KernelServices } from './kernel-services.ts';
 import {
   type SavedDaemon,
@@ -27,7 +27,7 @@ export async function restoreLab(
     const machine = kernel.machines.get(name);
     if (machine === undefined) continue;
     await restoreFiles(machine, saved, { pagesOf, onFile });
-    await restoreEmptiedLogs(machine.files, index.tooLarge);
+    createEmptyLogs(machine.files, saved.endOffsets ?? {});
   }
   for (const { from, to, ...change } of index.faults) {
     kernel.switchboard.setLink({ from, to, change, both: false });

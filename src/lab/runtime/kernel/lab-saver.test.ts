@@ -196,26 +196,39 @@ test('the largest partition is named and left out when all of them are too large
   );
 });
 
-test('a partition that was left out continues at its high watermark', async () => {
-  const store = new MemoryLabStore();
-  const { keeper, files } = await boot(store, { limitBytes: 1_000 });
-  files.write('/data/small-0/00000000000000000000.log', new Uint8Array(300));
-  files.write('/data/my-topic-3/00000000000000000000.log', new Uint8Array(2_000));
-  files.write(
-    '/data/replication-offset-checkpoint',
-    bytes('0\n3\nsmall 0 7\nmy-topic 3 4200\ngone 0 9\n'),
-  );
-  await keeper.saveNow();
-  const second = await boot(store);
-  await second.keeper.saveNow();
-  for (const after of [second, await boot(store)]) {
-    const logs = after.files.walk('/data').filter(([path]) => path.endsWith('.log'));
-    expect(Object.fromEntries(logs.map(([path, { body }]) => [path, body.sizeBytes]))).toEqual({
-      '/data/small-0/00000000000000000000.log': 300,
-      '/data/my-topic-3/00000000000000004200.log': 0,
-    });
-  }
-});
+test.each([
+  { valueBytes: 100, cutBytes: 0 },
+  { valueBytes: 400_000, cutBytes: 0 },
+  { valueBytes: 400_000, cutBytes: 500 },
+])(
+  'a partition that was left out continues at its end offset: %o',
+  async ({ valueBytes, cutBytes }) => {
+    const store = new MemoryLabStore();
+    const { keeper, files } = await boot(store, { limitBytes: 1_000 });
+    // Values full of the magic byte must not pass for a header.
+    const values = Array(2).fill(new Uint8Array(valueBytes).fill(2));
+    const batchAt = (baseOffset) =>
+      encodeDataBatch({ baseOffset, epoch: 1, timestampMs: 1 }, values);
+    const segment = Buffer.concat([batchAt(4196), batchAt(4198)]);
+    files.write('/data/small-0/00000000000000000000.log', new Uint8Array(300));
+    files.write('/data/my-topic-3/00000000000000000000.log', new Uint8Array(2_000));
+    files.write(
+      '/data/my-topic-3/00000000000000004196.log',
+      segment.subarray(0, segment.length - cutBytes),
+    );
+    files.write('/data/gone-0.0af3-delete/00000000000000000000.log', batchAt(0));
+    await keeper.saveNow();
+    const second = await boot(store);
+    await second.keeper.saveNow();
+    for (const after of [second, await boot(store)]) {
+      const logs = after.files.walk('/data').filter(([path]) => path.endsWith('.log'));
+      expect(Object.fromEntries(logs.map(([path, { body }]) => [path, body.sizeBytes]))).toEqual({
+        '/data/small-0/00000000000000000000.log': 300,
+        '/data/my-topic-3/00000000000000004200.log': 0,
+      });
+    }
+  },
+);
 
 test('a learner’s numbered files are not taken for a partition', async () => {
   const store = new MemoryLabStore();

@@ -1,4 +1,5 @@
 import type { RestoredLab, SavingState } from '../provider.ts';
+import { readEndOffsets } from './emptied-logs.ts';
 import type { KernelServices } from './kernel-services.ts';
 import {
   type LabChange,
@@ -210,16 +211,18 @@ export class LabSaver {
     const kept = sizes ?? this.#savedFiles;
     const removed = [...this.#savedFiles].filter(([id]) => !kept.has(id));
     try {
-      const pages = await Promise.all(
-        taken.map(
-          async ({ file, page, bytes }): Promise<SavedPage> => ({ file, page, bytes: await bytes }),
-        ),
+      const copies = taken.map(
+        async ({ file, page, bytes }): Promise<SavedPage> => ({ file, page, bytes: await bytes }),
       );
+      const [pages, whole] = await Promise.all([
+        Promise.all(copies),
+        index && this.#withEndOffsets(index),
+      ]);
       const removedFiles = removed.map(([id]) => id);
       await this.#put({
         pages,
         removedFiles,
-        ...(index && { index }),
+        ...(whole && { index: whole }),
       });
     } catch (error) {
       for (const { body, page } of taken)
@@ -277,6 +280,18 @@ export class LabSaver {
       faults: switchboard.faults(),
       tooLarge: this.#tooLarge,
     };
+  }
+
+  /** Adds where the logs end that the index leaves out. */
+  async #withEndOffsets(index: LabIndex): Promise<LabIndex> {
+    if (index.tooLarge.length === 0) return index;
+    const machines = Object.entries(index.machines).map(async ([name, saved]) => {
+      const paths = new Set(saved.nodes.map(({ path }) => path));
+      const nodes = this.#kernel.machine(name).files.walk('/');
+      const endOffsets = await readEndOffsets(nodes.filter(([path]) => !paths.has(folderOf(path))));
+      return [name, { ...saved, endOffsets }] as const;
+    });
+    return { ...index, machines: Object.fromEntries(await Promise.all(machines)) };
   }
 
   #machine(machine: Machine, kept: ReadonlySet<Node>): SavedMachine {

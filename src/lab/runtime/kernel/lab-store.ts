@@ -1,4 +1,5 @@
 import type { DetachedSpawn, LinkFault } from '../system-calls.ts';
+import type { EndOffsets } from './emptied-logs.ts';
 
 /**
  * Port: the storage for a lab's machines while no page is open. Only the store that read a lab last holds its lease.
@@ -44,6 +45,8 @@ export interface SavedMachine {
   readonly nodes: readonly SavedNode[];
   /** Files of a fresh machine that the learner has removed. */
   readonly removed: readonly string[];
+  /** Of the partitions that were too large to keep. Absent in labs that an earlier build has saved. */
+  readonly endOffsets?: EndOffsets;
   /** The servers that `lab start` knows. */
   readonly daemons: readonly SavedDaemon[];
   /** Programs that were started with `&`. Absent in labs that an earlier build has saved. */

@@ -176,7 +176,7 @@ export const en = {
   endedWithPage:
     '(The page was closed here. Background programs were restarted, but no longer print to this terminal. ps lists them.)',
   programEndedWithPage:
-    '(This program ended with the page: {running}\nStart it again if the next step needs it. Records that it had read but not committed are read again.)',
+    '(This program ended with the page: {running}\nStart it again if you still need it. Records that it had read but not committed are read again.)',
   updated: 'The course was updated. Reload this page once, so that everything in the lab works.',
   reload: 'Reload',
   stepNotKept:
@@ -185,7 +185,7 @@ export const en = {
   notKept:
     'This browser cannot save your machines: {reason} They are lost when you leave this page.',
   tooLarge:
-    'This browser saves up to {size} MiB of a lab. If you reload the page, these partitions will be empty: {partitions}.',
+    'This browser saves up to {size} MiB of a lab. If you reload the page, these partitions will be empty: {partitions}. To make room, run lab free TOPIC for topics that you no longer need.',
   stepIsGone: 'This step is no longer part of the lesson.',
   startFresh: 'Start again',
   drawingTopic: 'topic {topic}',

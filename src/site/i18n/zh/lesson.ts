@@ -173,13 +173,14 @@ export const zh: LessonTexts = {
   goOn: '继续',
   endedWithPage: '（页面在这里关闭过。后台程序已重新运行，但输出不再显示在这里。用 ps 可以查看。）',
   programEndedWithPage:
-    '（这个程序已随页面结束：{running}\n如果下一步需要它，请重新启动。它已读取但尚未提交的记录会被再读一遍。）',
+    '（这个程序已随页面结束：{running}\n如果还需要它，请重新启动。它已读取但尚未提交的记录会被再读一遍。）',
   updated: '课程已更新。请重新加载一次页面，实验的各项功能才能正常使用。',
   reload: '重新加载',
   stepNotKept: '浏览器的存储空间已满或被禁用，无法保存这一步。在关闭此标签页之前，它仍算通过。',
   storageFull: '存储空间已满。',
   notKept: '这个浏览器无法保存你的机器：{reason}离开本页后它们就会消失。',
-  tooLarge: '这个浏览器最多为一个实验保存 {size} MiB。重新打开页面后，{partitions} 会清空。',
+  tooLarge:
+    '这个浏览器最多为一个实验保存 {size} MiB。重新打开页面后，{partitions} 会清空。要腾出空间，可以对不再需要的主题运行 lab free 主题名。',
   stepIsGone: '本课已不包含这一步。',
   startFresh: '重来',
   drawingTopic: '主题 {topic}',
