@@ -1,5 +1,6 @@
 import { deferred } from '../../base/deferred.ts';
 import type { Disposable } from '../../base/disposable.ts';
+import type { Logger } from '../../base/logger.ts';
 import { randomUuid } from '../../base/random.ts';
 import { sleep } from '../../base/scheduler.ts';
 import { Admin } from '../../kafka/client/admin/admin.ts';
@@ -248,9 +249,10 @@ export class StreamsClient extends InteractiveQueries {
     const admin = Admin.create(this.#host, adminProperties(this.#clientId, this.#settings));
     this.#admin = admin;
     this.#held.push({ dispose: () => admin.close() });
-    const prepare = () =>
-      prepareTopics(admin, Topology.builderOf(this.#topology), this.#settings, this.#host.logger);
-    const prepared = await unlessAborted(prepare(), signal);
+    const prepare = (logger?: Logger) =>
+      prepareTopics(admin, Topology.builderOf(this.#topology), this.#settings, logger);
+    // The topics are checked again with each rebalance. Only the first check warns.
+    const prepared = await unlessAborted(prepare(this.#host.logger), signal);
     if (prepared === undefined) return;
     const topics = new TopicWatcher(prepared, prepare);
     const { purgeIntervalMs } = this.#settings;

@@ -83,6 +83,16 @@ test.each([
   },
 );
 
+test.each([
+  ['wordcounts', ['The output topic wordcounts does not exist. Did you mean word-counts?']],
+  ['word-counts', []],
+  ['totals', []],
+])('the sink %s is compared with the existing topics', async (topic, warnings) => {
+  const kafka = await StreamsCluster.start({ in: 1, 'word-counts': 1 });
+  await kafka.running((b) => input(b).to(topic));
+  expect(kafka.warnings).toEqual(warnings);
+});
+
 describe('64-bit ids in JSON', () => {
   const join = (json: typeof text, id: bigint) => {
     const { driver, send, read } = driverOf((b) =>

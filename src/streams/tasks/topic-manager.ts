@@ -1,11 +1,11 @@
 import type { Logger } from '../../base/logger.ts';
-import { nearestName } from '../../base/nearest-name.ts';
 import type { Admin } from '../../kafka/client/admin/admin.ts';
 import type { NewTopic } from '../../kafka/client/admin/admin-types.ts';
 import { BrokerError } from '../../kafka/client/connection/client-errors.ts';
-import { MissingSourceTopicException, StreamsException } from '../records/exceptions.ts';
+import { StreamsException } from '../records/exceptions.ts';
 import type { TopologyBuilder } from '../topology/topology-builder.ts';
 import { internalTopicsOf } from './internal-topics.ts';
+import { checkSources, warnOfMistypedSinks } from './missing-topics.ts';
 import type { StreamsSettings } from './streams-config.ts';
 import { type PreparedTopics, TopologyPlan } from './task-plan.ts';
 
@@ -26,8 +26,10 @@ export async function prepareTopics(
   logger: Logger | undefined,
 ): Promise<PreparedTopics> {
   const existing = await countPartitions(admin);
-  const plan = new TopologyPlan(builder, settings.applicationId, [...existing.keys()]);
-  await checkSources(admin, plan, existing, settings);
+  const names = [...existing.keys()];
+  const plan = new TopologyPlan(builder, settings.applicationId, names);
+  await checkSources(admin, plan.builder, names, settings);
+  warnOfMistypedSinks(plan.builder, names, logger);
   // A pattern may match no topic yet. Its internal topics are created when it does.
   const internalTopics = internalTopicsOf(plan, settings, existing).filter(
     ({ partitionCount }) => 0 < partitionCount,
@@ -51,39 +53,6 @@ export async function prepareTopics(
 async function countPartitions(admin: Admin): Promise<Map<string, number>> {
   const topics = await admin.listTopics();
   return new Map(topics.map(({ name, partitions }) => [name, partitions.length]));
-}
-
-async function checkSources(
-  admin: Admin,
-  plan: TopologyPlan,
-  existing: ReadonlyMap<string, number>,
-  { properties }: StreamsSettings,
-): Promise<void> {
-  const external = [...plan.builder.nodes.values()].flatMap((node) =>
-    node.kind === 'source'
-      ? node.topics.filter((topic) => !plan.builder.repartitionTopics.has(topic))
-      : [],
-  );
-  const missing = external.filter((topic) => !existing.has(topic));
-  if (missing.length === 0) return;
-  const denial = await admin.denialOf(missing);
-  if (denial !== undefined) throw denial;
-  const commands = missing.map(
-    (topic) =>
-      `  kafka-topics.sh --bootstrap-server ${properties['bootstrap.servers']} --create --topic ${topic}`,
-  );
-  const written = [...plan.builder.nodes.values()].flatMap((node) =>
-    node.kind === 'sink' ? node.topic : [],
-  );
-  const others = [...existing.keys()].filter(
-    (topic) => !external.includes(topic) && !written.includes(topic),
-  );
-  const similar = missing.flatMap((topic) => nearestName(topic, others) ?? []);
-  const advice =
-    similar.length === 0 ? 'Create' : `Did you mean ${similar.join(', ')}? If not, create`;
-  throw new MissingSourceTopicException(
-    `One or more source topics were missing: ${missing.join(', ')}. ${advice} them before you start the application:\n${commands.join('\n')}`,
-  );
 }
 
 /** Returns the application's internal topics with generated names that this topology does not have. */
