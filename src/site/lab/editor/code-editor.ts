@@ -25,6 +25,7 @@ import { tags } from '@lezer/highlight';
 import type { EditHow } from '../running-lab.ts';
 import { type Diff, diffField, diffOf, setDiff } from './editor-diff.ts';
 import { obeyLock } from './editor-lock.ts';
+import { keepCursorInView } from './keep-cursor.ts';
 import { type LineNotes, notesField, setNotes } from './line-notes.ts';
 import { findLines, type LineRange, markedLinesField, markLines } from './marked-lines.ts';
 
@@ -192,6 +193,7 @@ export class CodeEditor {
       languageOf(path),
       this.#checks.of([]),
       tooltips({ tooltipSpace: belowToolbar }),
+      keepCursorInView,
       diffField,
       notesField,
       markedLinesField,

@@ -40,3 +40,9 @@ test.each([
   const [error] = explainErrors([{ from: source.indexOf('equals') }], source, words);
   expect(error.message).toBe(expected);
 });
+
+test('String.valueOf becomes String, although the compiler marks its argument', () => {
+  const source = 'groupBy((key, word) => String.valueOf(word.length))';
+  const [error] = explainErrors([{ from: source.indexOf('word.length') }], source, words);
+  expect(error.message).toBe('String(word.length)');
+});

@@ -28,6 +28,7 @@ const habits: readonly (readonly [java: RegExp, typeScript: string])[] = [
   [/\.length\(\)/, '.length'],
   [/\.contains\(/, '.includes('],
   [/Integer\.parseInt|Long\.parseLong|Double\.parseDouble/, 'Number'],
+  [/\b(?:String\.valueOf|(?:Integer|Long|Double)\.toString)\(([^()]*)\)/, 'String($1)'],
   [/\b(\d+)L\b/, '$1'],
 ];
 
