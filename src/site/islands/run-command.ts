@@ -2,6 +2,7 @@ import { fill } from '../../ui/translate.ts';
 import type { CommandResult, RunOutcome, TerminalCommand } from '../lab/running-lab.ts';
 import { hasFailed, wasStopped } from '../lab/terminal/exit-status.ts';
 import { isSetupLine } from '../lab/terminal/shell-place.ts';
+import { bringIntoView, followOutput } from './inline-output.ts';
 import type { LabHandle } from './lab-handle.ts';
 import { isLabOpen, isSheet } from './lab-view.ts';
 import type { LessonContext } from './lesson-context.ts';
@@ -46,10 +47,7 @@ export async function runCommand(run: CommandRun, wish?: Wish): Promise<void> {
   try {
     const outcome = await startCommand(run, wish ?? (ifBusy as TerminalCommand['ifBusy']));
     if (outcome.kind === 'busy') return offerOthers(run, outcome.running);
-    if (isInText) {
-      addButton(command, text.openLab, openLab);
-      showResult(command);
-    }
+    if (isInText) showRunning(run, outcome);
     clearFailures((other) => sourceOf(other) === sourceOf(command));
     // Input for a program has no status of its own.
     const result = await (ifBusy === 'type' ? outcome.result : showProgress(run, outcome));
@@ -177,6 +175,17 @@ function offerOthers(run: CommandRun, running: string): void {
   addButton(command, text.stopAndRun, again('interrupt'));
 }
 
+function showRunning(
+  { command, context }: CommandRun,
+  outcome: Extract<RunOutcome, { kind: 'started' }>,
+): void {
+  const place = command.querySelector('[data-result]');
+  if (place === null) return;
+  addButton(command, context.text.openLab, openLab);
+  bringIntoView(place, command);
+  followOutput(place, outcome);
+}
+
 /** Short output stands below the command, because the terminal is out of sight on a phone. */
 function showOutput({ command, context }: CommandRun, { output }: CommandResult): void {
   const { text } = context;
@@ -189,17 +198,6 @@ function showOutput({ command, context }: CommandRun, { output }: CommandResult)
     command.querySelector('[data-result]')?.append(shown);
   }
   addButton(command, text.openLab, openLab);
-}
-
-/** On a phone, the step's bar can cover what appears below a block. */
-function showResult(command: HTMLElement): void {
-  const result = command.querySelector('[data-result]');
-  // The learner may have scrolled on while the lab was starting.
-  if (
-    command.getBoundingClientRect().top < innerHeight &&
-    0 < command.getBoundingClientRect().bottom
-  )
-    result?.scrollIntoView({ block: 'nearest' });
 }
 
 function openLab(): void {

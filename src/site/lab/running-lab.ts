@@ -94,7 +94,13 @@ export interface PaneMark {
 export type RunOutcome =
   /** Nothing was typed, because this command runs in the terminal. */
   | { readonly kind: 'busy'; readonly running: string }
-  | { readonly kind: 'started'; readonly result: Promise<CommandResult>; interrupt(): void };
+  | {
+      readonly kind: 'started';
+      readonly result: Promise<CommandResult>;
+      /** Returns what the command has printed so far. */
+      output(): string;
+      interrupt(): void;
+    };
 
 export interface CommandResult {
   readonly status: number;

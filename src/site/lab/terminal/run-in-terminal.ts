@@ -20,6 +20,11 @@ interface Terminals {
   select(id: string): void;
 }
 
+interface Printed {
+  /** The first row of a command's output. Undefined until the command runs. */
+  start: ReturnType<TerminalView['markRow']> | undefined;
+}
+
 /** Types a command line where no program runs. An unfinished line of the learner is given up with Ctrl-C. */
 export async function runInTerminal(
   terminals: Terminals,
@@ -41,13 +46,15 @@ export async function runInTerminal(
   if (takesFocus) view.focus();
   if (view.shell.state === 'prompt') await catchUp(view, setup);
   const start = view.markRow();
-  const result = typeAndWait(view, command).then((ended) => {
+  const printed: Printed = { start: undefined };
+  const result = typeAndWait(view, command, printed).then((ended) => {
     // An earlier run's error must not pass for this one's.
     if (0 < marks.length) view.showMarks(marks, start.line);
     start.dispose();
     return ended;
   });
-  return { kind: 'started', result, interrupt: () => view.type('\u0003') };
+  const output = () => (printed.start === undefined ? '' : view.textFrom(printed.start.line));
+  return { kind: 'started', result, output, interrupt: () => view.type('\u0003') };
 }
 
 /** Runs the text's earlier setup lines that this shell has missed, for example because *Show me* did their step. */
@@ -79,7 +86,11 @@ async function free(terminals: Terminals, machine: string): Promise<TerminalView
   }
 }
 
-async function typeAndWait(view: TerminalView, command: string): Promise<CommandResult> {
+async function typeAndWait(
+  view: TerminalView,
+  command: string,
+  printed: Printed,
+): Promise<CommandResult> {
   const startedAtMs = performance.now();
   let start = view.markRow();
   let hasRun = false;
@@ -89,6 +100,7 @@ async function typeAndWait(view: TerminalView, command: string): Promise<Command
     hasRun = true;
     start.dispose();
     start = view.markRow();
+    printed.start = start;
   };
   // Lines that the learner has typed ahead may run before this function continues.
   let ownStatus: number | undefined;
