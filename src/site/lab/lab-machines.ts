@@ -17,7 +17,7 @@ import { chooseRuntime } from './runtime-choice.ts';
 import { FileSaver } from './saving/file-saver.ts';
 import { LabSaving } from './saving/save-lab.ts';
 import { type SavedScreens, takeScreens } from './saving/saved-screens.ts';
-import { testTopicsOf } from './saving/test-topics.ts';
+import { isTestPartition } from './saving/test-topics.ts';
 import { readFlag, storeFlag } from './stored-flag.ts';
 
 /** The page's part in a start or a stop of the machines. A start calls the first three methods in order. */
@@ -50,7 +50,7 @@ export class LabMachines {
     this.#view = view;
     this.#saving = new LabSaving({
       lesson: context.lesson,
-      testTopics: testTopicsOf(context.lesson.lab),
+      isTestPartition: (name) => isTestPartition(name, context.lesson.lab),
       slot: () => this.#slot.id,
       setSlot: (id) => (this.#slot = { id, others: [] }),
       switchTo: (other) => this.switchTo(other),

@@ -27,8 +27,8 @@ import { type SavedScreens, saveScreens } from './saved-screens.ts';
 
 interface SavingLab {
   readonly lesson: LessonVersion;
-  /** The lesson fills these with generated records, so their loss needs no warning. */
-  readonly testTopics: ReadonlySet<string>;
+  /** The lesson fills such a partition with generated records, so its loss needs no warning. */
+  readonly isTestPartition: (name: string) => boolean;
   readonly slot: () => string;
   /** Makes later starts of the machines use this slot. */
   readonly setSlot: (slot: string) => void;
@@ -208,13 +208,11 @@ export class LabSaving implements HeldLab {
   }
 
   #sayTooLarge(state: TooLarge, sandbox: Sandbox): void {
-    const { notes, text, testTopics } = this.#lab;
+    const { notes, text, isTestPartition } = this.#lab;
     const leftOut = state.partitions.filter((name) => !name.startsWith(scratchPrefix));
     this.#isPartial = 0 < leftOut.length;
     this.#showStatus(sandbox);
-    const partitions = leftOut
-      .filter((name) => !testTopics.has(name.replace(/-\d+$/, '')))
-      .join(', ');
+    const partitions = leftOut.filter((name) => !isTestPartition(name)).join(', ');
     const size = Math.round(state.limitBytes / 2 ** 20);
     const warning = partitions === '' ? '' : fill(text.tooLarge, { partitions, size });
     if (warning === this.#sizeWarning) return;

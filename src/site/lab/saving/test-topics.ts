@@ -1,13 +1,19 @@
 import type { LabSettings } from '../../../course/model/lesson.ts';
 
-/** Returns the topics that a lesson itself fills with the perf tool's generated records. */
-export function testTopicsOf({ start, steps }: Pick<LabSettings, 'start' | 'steps'>): Set<string> {
-  const commands = [...start, ...steps.flatMap(({ solution }) => solution)];
-  return new Set(
-    commands.flatMap(({ run }) =>
-      [...run.matchAll(/producer-perf-test\.sh .*?--topic ([\w.-]+)/g)].map(
-        ([, topic = '']) => topic,
-      ),
-    ),
-  );
+/**
+ * Whether the lesson itself fills a partition with the perf tool's generated records. A learner may choose the value in
+ * a name such as `batch-2048`, so any value counts.
+ */
+export function isTestPartition(
+  partition: string,
+  { start, steps }: Pick<LabSettings, 'start' | 'steps'>,
+): boolean {
+  const family = familyOf(partition.replace(/-\d+$/, ''));
+  return [...start, ...steps.flatMap(({ solution }) => solution)]
+    .flatMap(({ run }) => [...run.matchAll(/producer-perf-test\.sh .*?--topic ([\w.-]+)/g)])
+    .some(([, topic = '']) => familyOf(topic) === family);
+}
+
+function familyOf(topic: string): string {
+  return topic.replace(/-.*/, '-');
 }
