@@ -4,6 +4,7 @@ import { baseName } from '../../../base/paths.ts';
 import {
   batchLayout,
   batchOverheadBytes,
+  logOverheadBytes,
   readInt64,
 } from '../../../kafka/protocol/records/batch-layout.ts';
 import { logFileName, offsetOfFileName } from '../../../kafka/storage/log/log-file-names.ts';
@@ -72,8 +73,8 @@ function offsetAfterLastBatch(tail: Uint8Array, segmentOffset: number): number |
     const count = view.getInt32(at + batchLayout.recordCount);
     const isInSegment = segmentOffset <= offset && offset - segmentOffset < 2 ** 31;
     const isCounted = 0 < count && count === view.getInt32(at + batchLayout.lastOffsetDelta) + 1;
-    if (isInSegment && isCounted && count < view.getInt32(at + batchLayout.batchLength))
-      return offset + count;
+    const sizeBytes = logOverheadBytes + view.getInt32(at + batchLayout.batchLength);
+    if (isInSegment && isCounted && batchOverheadBytes < sizeBytes) return offset + count;
   }
   return undefined;
 }
