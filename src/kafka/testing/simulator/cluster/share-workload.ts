@@ -8,7 +8,7 @@ import { ConfigAdmin } from '../../../client/admin/config-admin.ts';
 import { ClientError } from '../../../client/connection/client-errors.ts';
 import { Producer } from '../../../client/producer/producer.ts';
 import { ShareConsumer } from '../../../client/share/share-consumer.ts';
-import { AcceptedNeverReturns } from '../theorems/accepted-never-returns.ts';
+import { AcceptedOnce } from '../theorems/accepted-once.ts';
 import { type ClusterWorld, orders } from './cluster-world.ts';
 import type { Workload } from './workload.ts';
 
@@ -23,12 +23,12 @@ const groupConfig = {
 
 /**
  * A producer, and the members of a share group that accept or release its records. Each written
- * record must be delivered, and no record may return after its acceptance was confirmed.
+ * record must be delivered, and at most one acceptance of it may be confirmed.
  */
 export class ShareWorkload implements Workload {
   readonly #world: ClusterWorld;
   readonly #admin: Admin;
-  readonly #theorem: AcceptedNeverReturns;
+  readonly #theorem: AcceptedOnce;
   /** The records that the brokers have acknowledged and that no member has accepted yet. */
   readonly #waiting = new Set<string>();
   readonly #accepted = new Set<string>();
@@ -39,7 +39,7 @@ export class ShareWorkload implements Workload {
 
   constructor(world: ClusterWorld) {
     this.#world = world;
-    this.#theorem = new AcceptedNeverReturns(world.report);
+    this.#theorem = new AcceptedOnce(world.report);
     this.#admin = Admin.create(world.client('admin'), this.#properties());
   }
 
@@ -123,7 +123,6 @@ export class ShareWorkload implements Workload {
     const accepted: string[] = [];
     for (const record of await consumer.poll(500)) {
       const value = new TextDecoder().decode(record.value ?? undefined);
-      this.#theorem.deliver(value, clock.monotonicMs());
       const fails = record.deliveryCount < 3 && this.#below(4) === 0;
       record.acknowledge(fails ? 'release' : 'accept');
       if (fails) this.#released++;

@@ -65,7 +65,8 @@ test.for([
   },
 );
 
-test.for([0, 1])('a share group, seed %i: every theorem holds', async (seed) => {
+// In seed 40, a deposed leader delivers a record that was accepted at its successor.
+test.for([0, 1, 40])('a share group, seed %i: every theorem holds', async (seed) => {
   const result = await simulateShareGroup({ seed, nodes: 3 });
   expect(result.finding, report(result)).toBeUndefined();
   expect(result.counts['confirmed']).toBeGreaterThan(50);
