@@ -1,27 +1,25 @@
 import type { SectionName } from './results.ts';
 import { table } from './tables.ts';
 
-/** `row` is the title of a row in the section's table. Its last cell has the ratio. */
-const headlines: readonly (readonly [subject: string, SectionName, row: string])[] = [
-  [
-    'a lab behind the same links, isolated and on plain http',
-    'fidelity',
-    '6 partitions, 3 replicas, MB/s',
-  ],
-  ['one broker on Node', 'brokers', 'librdkafka, acks=all, records/s'],
-  ['one broker on Node', 'brokers', 'peak resident memory, MiB'],
-  ['three brokers on Node', 'clusters', 'acks=all, records/s'],
-  ['10,000 partitions', 'manyPartitions', 'last response to CreateTopics, ms'],
-  ['Kafka Streams', 'streams', 'WordCount, lines/s'],
-  ['Kafka Connect', 'connect', 'file source, lines/s'],
+/** `row` is the title of a row in the section's table. Its last cell starts with the ratio. */
+type Headline = readonly [subject: string, SectionName, row: string, better: string];
+
+const headlines: readonly Headline[] = [
+  ['a lab with limited links', 'fidelity', '6 partitions, 3 replicas, MB/s', 'closer to 1'],
+  ['one broker on Node', 'brokers', 'librdkafka, acks=all, records/s', 'higher'],
+  ['one broker on Node', 'brokers', 'peak resident memory, MiB', 'lower'],
+  ['three brokers on Node', 'clusters', 'acks=all, records/s', 'higher'],
+  ['10,000 partitions', 'manyPartitions', 'last response to CreateTopics, ms', 'lower'],
+  ['Kafka Streams', 'streams', 'WordCount, lines/s', 'higher'],
+  ['Kafka Connect', 'connect', 'file source, lines/s', 'higher'],
 ];
 
 /** Returns the table that opens the report. */
 export function headlineTable(linesOf: (section: SectionName) => readonly string[]): string[] {
-  const rows = headlines.flatMap(([subject, section, title]) => {
+  const rows = headlines.flatMap(([subject, section, title, better]) => {
     const row = linesOf(section).find((line) => line.includes(`| ${title} |`));
-    const ratio = row?.split('|').at(-2)?.trim() ?? '';
-    return /^\d+\.\d\d(,|$)/.test(ratio) ? [[subject, title, ratio]] : [];
+    const ratio = row?.split('|').at(-2)?.split(',')[0]?.trim() ?? '';
+    return /^\d+\.\d\d$/.test(ratio) ? [[subject, title, ratio, better]] : [];
   });
-  return rows.length === 0 ? [] : table(['', 'measure', 'Brokerlab : Apache'], rows);
+  return rows.length === 0 ? [] : table(['', 'measure', 'Brokerlab : Apache', 'better if'], rows);
 }

@@ -28,12 +28,12 @@ import { firstVisitSection, labReturnSection } from './visits.ts';
 
 /** Writes the text of `docs/PERFORMANCE.md`: the measurements with their conditions, and the ratios. */
 export function toMarkdown(results: BenchResults): string {
-  const [machine = ''] = Object.values(results.measured).map(machineOf);
+  const [machine = []] = Object.values(results.measured).map(machineOf);
   return [
     '# Performance',
     '',
     ...headlineTable((name) => sectionOf(results, name, machine)),
-    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine is: ${machine}. Brokers and clients share it. Background load is measured before and after each section.`,
+    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine is: ${machine.join(', ')}. Brokers and clients share it. Background load is measured before and after each section.`,
     '',
     'Compared programs run alternately, in rounds. A cell such as “5 (4 to 7)” shows the median, the minimum and the maximum. Where ranges overlap, a ratio near 1 means a tie. As in Kafka’s tools, MB/s means MiB per second.',
     '',
@@ -78,21 +78,25 @@ function written<Figures extends object>(
   return figures === undefined || 'skipped' in figures ? [] : write(figures);
 }
 
-/** Returns a section's heading, command and figures. It names its machine only if that is not the usual one. */
-function sectionOf(results: BenchResults, name: SectionName, usualMachine: string): string[] {
+/** Returns a section's heading, command and figures. It says how its machine differs from the usual one. */
+function sectionOf(
+  results: BenchResults,
+  name: SectionName,
+  usualMachine: readonly string[],
+): string[] {
   const conditions = results.measured[name];
   if (conditions === undefined) return [];
   const [heading, ...lines] = writers[name](results);
   if (heading === undefined) return [];
   const { date, otherCores } = conditions;
   const facts = [`\`npm run bench -- ${name}\``, date];
-  if (machineOf(conditions) !== usualMachine) facts.push(machineOf(conditions));
+  facts.push(...machineOf(conditions).filter((fact) => !usualMachine.includes(fact)));
   if (otherCores !== undefined) facts.push(`background load ${otherCores.toFixed(2)} cores`);
   return [heading, '', `${facts.join(', ')}.`, ...lines];
 }
 
-function machineOf({ processor, cores, memoryGib, node }: Conditions): string {
-  return `${processor}, ${cores} cores, ${memoryGib} GiB, Node ${node}`;
+function machineOf({ processor, cores, memoryGib, node }: Conditions): string[] {
+  return [processor, `${cores} cores`, `${memoryGib} GiB`, `Node ${node}`];
 }
 
 function embeddedSection(figures: readonly EmbeddedFigures[]): string[] {

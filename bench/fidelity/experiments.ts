@@ -220,13 +220,13 @@ export const pieces: Readonly<Record<string, Piece>> = {
     delayMs: 0,
     isOnlyInLab: true,
     experiments: [
+      ['disks of 3 MB/s, 3 replicas (expected: 3), MB/s', spread(6, 3), onDisks('40mbit', 45_000)],
       [
-        'disks of 3 MB/s, 3 replicas (3 by arithmetic), MB/s',
+        'the same without a network limit (expected: 3), MB/s',
         spread(6, 3),
-        onDisks('40mbit', 45_000),
+        onDisks('none', 45_000),
       ],
-      ['the same without a network limit (3), MB/s', spread(6, 3), onDisks('none', 45_000)],
-      ['the same with 1 replica (9), MB/s', spread(6, 1), onDisks('none', 135_000)],
+      ['the same with 1 replica (expected: 9), MB/s', spread(6, 1), onDisks('none', 135_000)],
     ],
   },
   repeats: {
