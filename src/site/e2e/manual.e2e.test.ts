@@ -41,6 +41,28 @@ test('the learner’s guide has a performance test that runs in the playground',
   expect(stdout).toContain('50000 records sent');
 });
 
+test('the examples of Kafka Connect copy a file and a table in the playground', async () => {
+  const guide = readFileSync(`${projectRoot}/docs/CONNECT.md`, 'utf8');
+  const blocks = Array.from(guide.matchAll(/```(?:sh|js)\n(.*?)\n```/gs), ([, code]) => code);
+  const [standalone, distributed, database, program] = blocks;
+  const { page } = await site.open('/en/playground/');
+  await page.evaluate('lab.start()');
+  const run = (command) => page.evaluate(`lab.exec(${JSON.stringify(command)})`);
+  const outputOf = (command) => expect.poll(async () => (await run(command)).stdout);
+
+  await run(`${standalone} > /dev/null 2>&1 &`);
+  await outputOf('cat $KAFKA_HOME/test.sink.txt').toBe('foo\nbar\n');
+  await run("kill $(jps | awk '/Connect/ {print $1}')");
+  await outputOf('jps').not.toContain('Connect');
+
+  await run(distributed);
+  await outputOf('cat /tmp/out.txt').toBe('foo\nbar\n');
+
+  await run(database);
+  await run(`cat > add.mjs <<'END'\n${program}\nEND\nnode add.mjs`);
+  await outputOf('sqlite3 /tmp/copy.db "SELECT * FROM item"').toBe('1|tea\n2|rice\n');
+});
+
 test('the site credits what it contains', async () => {
   const notice = await fetch(`${site.origin}/NOTICE`);
   expect(await notice.text()).toContain('The Apache Software Foundation');
