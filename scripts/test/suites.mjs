@@ -39,7 +39,7 @@ const parts = {
   },
   // The ways are the same in every language, and `solutions` has the English pages.
   lessons: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=3', '/zh/')),
-  commands: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=2', '--text')),
+  commands: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=4', '--text')),
   detours: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=3', '--detours', '/en/')),
   browsers: part('chromium', 'slow', firstLessonEverywhere),
   'slow-install': part('install', 'slow', () => vitest(['install-slow'])),
