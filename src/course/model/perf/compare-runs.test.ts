@@ -35,6 +35,7 @@ test('a command is compared with the most similar earlier one of this lab', () =
     difference: -0.5,
     isWithinSpread: false,
     isUnconfirmed: true,
+    isDistorted: false,
   });
 });
 
@@ -52,4 +53,18 @@ test.each([
   ['after a change to the cluster', false, ['a=1', 900], ['a=1', 100], ['a=2', 130]],
 ])('a difference %s is within the spread: %s', (_, expected, ...rows) => {
   expect(compareLast(...rows).isWithinSpread).toBe(expected);
+});
+
+test.each([
+  [['computer'], ['hardware', 'hardware'], true],
+  [['hardware'], ['clientCpu', 'hardware'], true],
+  [['computer', 'hardware', 'hardware'], ['hardware'], false],
+])('runs limited by %j against %j are distorted: %s', (before, after, isDistorted) => {
+  const runsOf = (limits) =>
+    limits.map((limit) => ({
+      command: '',
+      recordsPerSecond: 1,
+      diagnosis: { limit, loads: [{}] },
+    }));
+  expect(compareRepeats(runsOf(before), runsOf(after))).toMatchObject({ isDistorted });
 });

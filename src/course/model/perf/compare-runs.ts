@@ -1,6 +1,7 @@
 import { allPerfSettings, type PerfSettings, perfSettings } from '../perf-settings.ts';
 import type { ChartedRun } from './charted-run.ts';
 import type { Summed } from './concurrent-runs.ts';
+import { missedHardware } from './perf-limit.ts';
 
 /** A setting of the command line. Undefined means that it was not given. */
 export interface SettingChange {
@@ -20,6 +21,8 @@ export interface Comparison {
   readonly isWithinSpread: boolean;
   /** True if neither command has been repeated, so that the noise is unknown. */
   readonly isUnconfirmed: boolean;
+  /** True if one of the two medians measures the learner's computer instead of the lab's hardware. */
+  readonly isDistorted: boolean;
 }
 
 /** Groups the runs by command, in the order of their first runs. A run that is not complete stands alone. */
@@ -59,7 +62,13 @@ export function compareRepeats(before: Repeats, after: Repeats): Comparison {
     difference: to / from - 1,
     isWithinSpread: !isUnconfirmed && rangeOf([from, to]) <= noise,
     isUnconfirmed,
+    isDistorted: [before, after].some(measuresComputer),
   };
+}
+
+/** The median ignores a minority of disturbed runs. */
+export function measuresComputer(runs: Repeats): boolean {
+  return runs.length <= 2 * runs.filter(({ diagnosis }) => missedHardware(diagnosis)).length;
 }
 
 export function medianOf<Run extends ChartedRun>(

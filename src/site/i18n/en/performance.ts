@@ -27,6 +27,7 @@ export const en = {
   unconfirmed: 'unsure',
   unconfirmedHint:
     'Each setting has run only once, so this may be noise. Repeat the test to find out.',
+  distortedHint: 'Your computer limited one of the two tests, so a real cluster may differ.',
   withinSpread: 'too noisy to tell',
   withinSpreadHint:
     'The difference of {percent} is within the noise: repeats differ by at least as much.',
@@ -65,7 +66,7 @@ export const en = {
   computer: 'Limited by your computer:',
   computerWhy: '{first}, {second}.',
   linksNotFilled:
-    'it could not fill the links or disks. Close other programs, or lower the limits.',
+    'it could not fill the links or disks. Close other programs, or lower the limits in Cluster.',
   computerTag: 'busy computer',
   ownComputer: 'This limit is your computer’s.',
   summed: 'This is the sum of {count} tools, with the latency of the slowest.',
@@ -86,7 +87,7 @@ export const en = {
   saveReport: 'Save a report',
   report: 'Kafka performance report',
   reportIntro:
-    '{date}. Except for pasted runs, these tests ran in a lab in the browser, on a computer with {cores} cores. One MB is 1,048,576 bytes.',
+    '{date}. Except for pasted runs, these tests ran in a lab in the browser, on a computer with {cores} cores. Their throughput carries over to Apache Kafka if a link was full. Their tail latencies are too low. One MB is 1,048,576 bytes.',
   mixed: 'No single limit: {first}, {second}.',
   tryBatches: 'Try a larger batch.size.',
   shares: {

@@ -27,6 +27,7 @@ export const zh: typeof en = {
   unknownSetting: '未知配置，已忽略',
   unconfirmed: '待确认',
   unconfirmedHint: '每种设置只运行过一次，这个差异可能只是波动。重复测试即可确认。',
+  distortedHint: '两次测试中有一次受限于你的电脑，真实集群上的差异可能不同。',
   withinSpread: '波动太大，无法判断',
   withinSpreadHint: '相差 {percent}，在波动范围内：重复运行的差异不小于这个数。',
   overlay: '叠加',
@@ -51,7 +52,7 @@ export const zh: typeof en = {
   replicationShare: '其中 {share} 是副本同步的流量。',
   computer: '瓶颈是你的电脑：',
   computerWhy: '{first}，{second}。',
-  linksNotFilled: '它没能跑满链路或磁盘。请关闭其他程序，或调低限速。',
+  linksNotFilled: '它没能跑满链路或磁盘。请关闭其他程序，或在“集群”面板里调低限速。',
   computerTag: '受限于电脑',
   ownComputer: '这是你这台电脑的上限。',
   summed: '这是 {count} 个工具的合计，延迟取最慢的一个。',
@@ -72,7 +73,7 @@ export const zh: typeof en = {
   saveReport: '保存报告',
   report: 'Kafka 性能测试报告',
   reportIntro:
-    '{date}。除粘贴的结果外，这些测试都在浏览器的实验环境里运行，电脑有 {cores} 个核心。1 MB 为 1,048,576 字节。',
+    '{date}。除粘贴的结果外，这些测试都在浏览器的实验环境里运行，电脑有 {cores} 个核心。链路跑满时，吞吐量适用于 Apache Kafka；尾延迟则偏低。1 MB 为 1,048,576 字节。',
   mixed: '没有单一的瓶颈：{first}，{second}。',
   tryBatches: '可以试试调大 batch.size。',
   shares: {

@@ -6,13 +6,13 @@ import {
   compareRepeats,
   groupRepeats,
   isComplete,
+  measuresComputer,
   medianOf,
   type Repeats,
   rateOf,
   settingsOfRun,
   spreadOf,
 } from '../../../../course/model/perf/compare-runs.ts';
-import { missedHardware } from '../../../../course/model/perf/perf-limit.ts';
 import { perfSettings } from '../../../../course/model/perf-settings.ts';
 import { ignoresProperty } from '../../../../lab/runtime/ignored-properties.ts';
 import { homeFolder } from '../../../../lab/runtime/lab-paths.ts';
@@ -146,7 +146,7 @@ function RunNumbers({ runs, repeats }: Row): VNode {
   const tags = [
     kind === 'consumer' && text.clients.consumer,
     state && text.states[state],
-    repeats.some(({ diagnosis }) => missedHardware(diagnosis)) && text.computerTag,
+    measuresComputer(repeats) && text.computerTag,
   ];
   return (
     <th scope="row">
@@ -205,14 +205,14 @@ function isIgnored(name: string, { command, state }: ListedRun): boolean {
 }
 
 function Difference(comparison: Comparison): VNode | null {
-  const { changes, difference, isWithinSpread, isUnconfirmed } = comparison;
+  const { changes, difference, isWithinSpread, isUnconfirmed, isDistorted } = comparison;
   if (!Number.isFinite(difference)) return null;
   const percent = `${difference < 0 ? '−' : '+'}${formatShare(Math.abs(difference))}`;
   // A changed setting explains twice or half the rate better than noise does.
   const isExplained = 0 < changes.length && (1 <= difference || difference <= -0.5);
-  if (isUnconfirmed && !isExplained)
+  if (isDistorted || (isUnconfirmed && !isExplained))
     return (
-      <abbr title={text.unconfirmedHint}>
+      <abbr title={isDistorted ? text.distortedHint : text.unconfirmedHint}>
         {percent} {text.unconfirmed}
       </abbr>
     );
