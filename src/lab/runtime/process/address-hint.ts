@@ -14,6 +14,8 @@ const english = {
     `${host} is not an address of this machine (see hostname -i), so nothing can listen on it. In Kafka's listeners, leave the host empty. A public address belongs in advertised.listeners.`,
   closed: (address: string) =>
     `Nothing listens on ${address}. On that machine, jps shows whether the broker is running, and ss -ltn shows its ports.`,
+  closedHere: (address: string) =>
+    `Nothing listens on ${address}. jps shows whether a broker is running on this machine, and ss -ltn shows its ports. For a broker on another machine, use that machine's name.`,
   advertised: (address: string) =>
     `The cluster sent this client to ${address}, which it cannot reach. That broker is down, or its advertised.listeners is wrong.`,
 };
@@ -23,6 +25,8 @@ const chinese: typeof english = {
     `${host} 不是本机的地址（见 hostname -i），无法在上面监听。Kafka 的 listeners 可以不写主机名，公网地址应写在 advertised.listeners 里。`,
   closed: (address) =>
     `${address} 上没有程序在监听。在那台机器上，用 jps 查看 broker 是否在运行，用 ss -ltn 查看它的端口。`,
+  closedHere: (address) =>
+    `${address} 上没有程序在监听。用 jps 查看本机是否有 broker 在运行，用 ss -ltn 查看它的端口。broker 在别的机器上时，请写那台机器的名字。`,
   advertised: (address) =>
     `集群让客户端去连 ${address}，但连不上。可能是那个 broker 已停止，或者它的 advertised.listeners 有误。`,
 };
@@ -47,5 +51,6 @@ export function addressHint(
   if (isAdvertised && (code === 'ENOTFOUND' || code === 'ECONNREFUSED'))
     return `${words.advertised(address)}${code === 'ENOTFOUND' ? aliasOffer(host, env) : ''}\n`;
   if (code === 'ENOTFOUND') return unknownHostHint(host, env);
-  return isClient && code === 'ECONNREFUSED' ? `${words.closed(address)}\n` : '';
+  const closed = /^(localhost$|127\.)/.test(host) ? words.closedHere : words.closed;
+  return isClient && code === 'ECONNREFUSED' ? `${closed(address)}\n` : '';
 }

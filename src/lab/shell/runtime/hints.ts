@@ -60,8 +60,8 @@ const hints: readonly (Readonly<Record<HintLanguage, string>> & { readonly tools
   },
   {
     tools: /^(javac|mvnw?|gradlew?)$/,
-    en: `The lab has no JVM. Use TypeScript with node, or run Java ${viaBridge.en}`,
-    zh: `实验环境没有 JVM，可以用 node 运行 TypeScript。Java 程序请${viaBridge.zh}`,
+    en: `The lab has no JVM. The editor converts a Streams program to TypeScript: open it with nano. Run other Java ${viaBridge.en}`,
+    zh: `实验环境没有 JVM。用 nano 打开 Streams 程序，编辑器可以把它转换成 TypeScript。其他 Java 程序请${viaBridge.zh}`,
   },
   {
     tools: /^(brew|snap|rpm|dpkg|add-apt-repository|amazon-linux-extras)$/,

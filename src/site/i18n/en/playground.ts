@@ -33,7 +33,8 @@ export const en = {
   perf: 'Performance test',
   perfText: 'Watch throughput and latency live. Then change a setting and compare the runs.',
   streams: 'Kafka Streams',
-  streamsText: 'A word count in TypeScript. The program runs in the background.',
+  streamsText:
+    'A word count in TypeScript, which runs in the background. To use your own, paste its Java over this program.',
   download: 'Download project',
   efak: 'EFAK',
   efakText:

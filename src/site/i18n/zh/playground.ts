@@ -33,7 +33,8 @@ export const zh: typeof en = {
   perf: '性能测试',
   perfText: '实时查看吞吐量和延迟，再改一个参数，比较两次的结果。',
   streams: 'Kafka Streams',
-  streamsText: '用 TypeScript 写的单词计数，程序在后台运行。',
+  streamsText:
+    '用 TypeScript 写的单词计数，程序在后台运行。想用自己的程序，把 Java 代码粘贴进去替换它即可。',
   download: '下载项目',
   efak: 'EFAK',
   efakText: '在网页上查看 broker、主题和积压。登录账号是 {username}，密码是 {password}。',
