@@ -48,3 +48,42 @@ test('pasted Java is repaired, converted and run, with the learner’s own filte
   await page.getByRole('tab', { name: 'Mine.ts' }).waitFor();
   expect(errors.filter((each) => !each.includes('Cross-Origin-Opener-Policy'))).toEqual([]);
 });
+
+test('a second conversion restarts the program, and the editor explains late or old results', async () => {
+  const { page, context } = await site.open('/en/04-streams/02-wordcount-dsl/');
+  const exec = (line: string) => page.evaluate(`lab.exec(${JSON.stringify(line)})`);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const send = (text: string) =>
+    exec(`echo ${text} | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic in`);
+  const pids = async () => (await exec("pgrep -f '^node.*Mine'")).stdout;
+  const java = programs['WordCount']!.replace(
+    '"statestore.cache.max.bytes", 0',
+    '"commit.interval.ms", 600000',
+  );
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.evaluate('lab.start()');
+  await page.evaluate('lab.type("worker1", "vi ~/Mine.java\\n")');
+  await page.locator('.cm-vimMode .cm-content:focus').waitFor();
+  await page.evaluate((text) => navigator.clipboard.writeText(text), java);
+  await page.keyboard.press('Control+v');
+  await button('Convert to TypeScript').click();
+  await button('Create the topics').click();
+  await button('Create the topics').waitFor({ state: 'detached' });
+  await page.locator('.program-switch:visible').click();
+  await send('tea');
+  await page.getByText('The record cache holds results for up to 600 s').waitFor();
+
+  const oldPids = await pids();
+  await exec("sed -i 's/600000/700000/' ~/Mine.java");
+  await page.getByRole('tab', { name: 'Mine.java' }).click();
+  await button('Keep').click();
+  await button('Convert to TypeScript').click();
+  await button('Replace').click();
+  await expect.poll(pids).not.toBe(oldPids);
+  await send('rice');
+  await page.getByText('for up to 700 s').waitFor();
+
+  await exec("sed -i 's/700000/1000/' ~/Mine.ts");
+  await page.getByText('Mine.ts is still running the old code').waitFor();
+  await expect.poll(() => page.locator('.cm-line[data-note]').count()).toBe(0);
+});

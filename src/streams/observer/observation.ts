@@ -18,6 +18,8 @@ export interface Observation {
   readonly isPaused: boolean;
   /** The records that are fetched and not yet processed. */
   readonly waitingRecords: number;
+  /** The commit interval while the record cache holds updates, and otherwise 0. */
+  readonly cacheDelayMs: number;
   readonly subTopologies: readonly DescribedSubTopology[];
   readonly places: readonly NodePlace[];
   readonly edges: readonly ObservedEdge[];

@@ -39,6 +39,7 @@ let instanceCount = 0;
 export class ObservedStreams extends StreamsClient {
   readonly #host: LabHost;
   readonly #path: string;
+  readonly #commitIntervalMs: number;
   readonly #description: Pick<
     Observation,
     'applicationId' | 'startedAtMs' | 'subTopologies' | 'places'
@@ -57,6 +58,7 @@ export class ObservedStreams extends StreamsClient {
     const subTopologies = topology.describe().subtopologies();
     instanceCount += 1;
     this.#host = host;
+    this.#commitIntervalMs = settings.commitIntervalMs;
     this.#path = `${observationFolder}/${host.pid}-${instanceCount}.json`;
     const places = placesOf(topology);
     this.#description = { applicationId, startedAtMs: host.clock.nowMs(), subTopologies, places };
@@ -101,6 +103,7 @@ export class ObservedStreams extends StreamsClient {
       state: this.state(),
       isPaused: this.isPaused(),
       waitingRecords: countWaitingRecords(this.tasks),
+      cacheDelayMs: this.tasks.every((task) => task.isCacheEmpty) ? 0 : this.#commitIntervalMs,
       ...observeTasks(this.tasks),
       topics: this.#tails?.topics ?? [],
     } satisfies Observation);

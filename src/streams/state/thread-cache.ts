@@ -31,6 +31,10 @@ export class ThreadCache {
     this.maxBytes = maxBytes;
   }
 
+  get isEmpty(): boolean {
+    return this.#room.bytes === 0;
+  }
+
   /**
    * Creates the cache for one store of one task. `onFlush` gets the entries, oldest update first.
    */

@@ -272,6 +272,11 @@ export class StreamTask {
     return this.#context.systemTimePunctuations.nextAtMs;
   }
 
+  /** All tasks of a thread share one cache. */
+  get isCacheEmpty(): boolean {
+    return this.#context.cache.isEmpty;
+  }
+
   /** Flushes the stores' caches, which may forward records and write to topics. */
   flush(): void {
     this.releaseRecords();

@@ -65,6 +65,7 @@ export const workbenchEn = {
   editLocked: 'The lab is replaying the earlier steps. Your text will be restored afterwards.',
   draftIsBack: 'Your unsaved changes are back. Ctrl-S saves them.',
   ranUnsaved: 'Not saved: {names}. Commands see the old text until you save.',
+  cacheHolds: 'The record cache holds results for up to {seconds} s (statestore.cache.max.bytes).',
   runsOldText: '{name} is still running the old code. Restart it to use your changes.',
   javaHabit: 'Java: {java}   TypeScript: {typeScript}',
   addImport: 'Add the import',

@@ -8,6 +8,7 @@ import {
 } from '@codemirror/commands';
 import { javascript, javascriptLanguage } from '@codemirror/lang-javascript';
 import { HighlightStyle, StreamLanguage, syntaxHighlighting } from '@codemirror/language';
+import { java } from '@codemirror/legacy-modes/mode/clike';
 import { properties } from '@codemirror/legacy-modes/mode/properties';
 import { shell } from '@codemirror/legacy-modes/mode/shell';
 import { highlightSelectionMatches, openSearchPanel, searchKeymap } from '@codemirror/search';
@@ -259,6 +260,7 @@ function languageOf(path: string): Extension {
   if (/\.(json|avsc)$/.test(path)) return javascriptLanguage.configure({ top: 'SingleExpression' });
   if (/\.(properties|conf|cfg|env)$/.test(path))
     return StreamLanguage.define({ ...properties, languageData: { commentTokens: { line: '#' } } });
+  if (/\.java$/.test(path)) return StreamLanguage.define(java);
   if (/\.sh$/.test(path) || /rc$/.test(path)) return StreamLanguage.define(shell);
   return [];
 }

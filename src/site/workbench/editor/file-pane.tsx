@@ -12,12 +12,14 @@ import { viewPane } from '../layout/view-pane.tsx';
 import type { EditorContext } from './editor-context.ts';
 import { FileActions, folderOf } from './file-actions.ts';
 import { JavaOffer } from './java/java-offer.tsx';
-import { readLineNotes } from './line-notes.ts';
+import { lineNotesOf, readObservations } from './line-notes.ts';
 import type { OpenFile } from './open-file.ts';
 
 import { type FileProps, ProgramButtons } from './program-buttons.tsx';
 
 const notesEveryMs = 400;
+/** A program whose results take this long looks broken. */
+const noticedDelayMs = 5000;
 
 /** Returns the pane of an open file. */
 export function filePane(file: OpenFile, context: EditorContext, dispose: () => void): Pane {
@@ -68,13 +70,18 @@ function FileView(props: FileProps): VNode {
   useEffect(() => {
     if (isSeen.value) context.current.value = file;
   }, [isSeen.value]);
-  const [isOutdated, setOutdated] = useState(false);
+  const [notice, setNotice] = useState('');
   useRepeat(isSeen.value && file.isProgram, notesEveryMs, async () => {
-    const runsOldText = await context.runner.isOutdated(file.machine, file.path);
-    setOutdated(runsOldText);
-    if (runsOldText) return file.editor.showNotes(new Map());
+    const { runner, words } = context;
+    if (await runner.isOutdated(file.machine, file.path)) {
+      setNotice(fill(words.runsOldText, { name: file.name }));
+      return file.editor.showNotes(new Map());
+    }
+    const observations = await readObservations(file, context);
+    const delayMs = Math.max(...observations.map(({ cacheDelayMs }) => cacheDelayMs));
+    setNotice(noticedDelayMs <= delayMs ? fill(words.cacheHolds, { seconds: delayMs / 1000 }) : '');
     // Unsaved text has other line numbers than the program, so the notes move with the edits instead.
-    const notes = await readLineNotes(file, context);
+    const notes = lineNotesOf(file, observations, words.lastOutputs);
     if (notes.size === 0 || !file.isUnsaved.value) file.editor.showNotes(notes);
   });
   return (
@@ -83,7 +90,7 @@ function FileView(props: FileProps): VNode {
       <UndoOffer {...props} />
       <Embedded node={file.editor.element} />
       <p class="program-status" role="status">
-        {file.status.value || (isOutdated && fill(context.words.runsOldText, { name: file.name }))}
+        {file.isUnsaved.value ? file.status.value : notice || file.status.value}
       </p>
     </div>
   );

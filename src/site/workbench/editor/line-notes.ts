@@ -1,5 +1,6 @@
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
+import type { Observation } from '../../../streams/observer/observation.ts';
 import { flowOf } from '../panes/topology/node-flow.ts';
 import { operatorsOf } from '../panes/topology/operators.ts';
 import type { EditorContext, FilePlace } from './editor-context.ts';
@@ -26,17 +27,27 @@ export const notesField = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** Returns the last output of each operator of a running Streams program. */
-export async function readLineNotes(
+/** Returns the running Streams applications that have an operator in this file. */
+export async function readObservations(
   { machine, path }: FilePlace,
-  { sandbox, words, runner }: EditorContext,
-): Promise<LineNotes> {
-  const notes = new Map<number, LineNote>();
-  if (!(await runner.isRunning(machine, path))) return notes;
+  { sandbox, runner }: EditorContext,
+): Promise<readonly Observation[]> {
+  if (!(await runner.isRunning(machine, path))) return [];
   const { readInstances } = await import('../panes/topology/streams-instances.ts');
   const { instances } = await readInstances(sandbox(), machine);
-  for (const { observation } of instances.filter(({ isRunning }) => isRunning)) {
-    const { subTopologies, places, edges } = observation;
+  return instances
+    .flatMap(({ isRunning, observation }) => (isRunning ? observation : []))
+    .filter(({ places }) => places.some((place) => place.path === path));
+}
+
+/** Returns the last output of each operator in this file, below a heading. */
+export function lineNotesOf(
+  { path }: FilePlace,
+  observations: readonly Observation[],
+  heading: string,
+): LineNotes {
+  const notes = new Map<number, LineNote>();
+  for (const { subTopologies, places, edges } of observations) {
     // A line may have several operators. The last one has its result.
     for (const { place, output } of subTopologies.flatMap(({ nodes }) =>
       operatorsOf(nodes, places),
@@ -47,7 +58,6 @@ export async function readLineNotes(
       if (place?.path === path) notes.set(place.line, { 'data-note': note });
     }
   }
-  if (0 < notes.size)
-    notes.set(Math.min(...notes.keys()) - 1, { 'data-notes-heading': words.lastOutputs });
+  if (0 < notes.size) notes.set(Math.min(...notes.keys()) - 1, { 'data-notes-heading': heading });
   return notes;
 }

@@ -82,9 +82,9 @@ export class OpenFile implements FilePlace {
       this.status.value = fill(words.saveFailed, { name: this.name, reason });
       throw error;
     }
+    void runner.saved(this.machine, this.path);
     await drafts.logSave(this.id, text);
     this.status.value = '';
-    void runner.saved(this.machine, this.path);
   }
 
   async #addChecks({ sandbox, words, lesson }: EditorContext): Promise<void> {

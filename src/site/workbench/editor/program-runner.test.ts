@@ -9,7 +9,9 @@ afterEach(() => void vi.useRealTimers());
 function slowProgram(status = 0) {
   const events: string[] = [];
   const running = [{ pid: 1, command: ['node', '/A.ts'] }];
-  const sandbox: Pick<Sandbox, 'processes' | 'kill'> = {
+  const file = { text: 'old' };
+  const sandbox = {
+    files: { read: async () => new TextEncoder().encode(file.text) },
     processes: async () => running,
     async kill(_machine, _pid, signal) {
       events.push(signal);
@@ -18,6 +20,8 @@ function slowProgram(status = 0) {
   };
   return {
     events,
+    file,
+    running,
     runner: new ProgramRunner(
       () => sandbox as Sandbox,
       async () => {
@@ -73,12 +77,26 @@ test.each([
 ])(
   'a save restarts `$command` of the text in terminal $terminal, or reports it as outdated',
   async ({ after, ...line }) => {
-    const { events, runner } = slowProgram();
+    const { events, file, runner } = slowProgram();
     await runner.runCommand({ machine: 'worker1', ...line }, async () => {}, ['/A.ts']);
     expect(await runner.isOutdated('worker1', '/A.ts')).toBe(false);
+    file.text = 'new';
     void runner.saved('worker1', '/A.ts');
     await vi.advanceTimersByTimeAsync(60_000);
     expect(events).toEqual(['start', ...after]);
     expect(await runner.isOutdated('worker1', '/A.ts')).toBe(after.length === 0);
   },
 );
+
+test('a command’s edit outdates a program, until it is undone or the program restarts', async () => {
+  const { file, running, runner } = slowProgram();
+  const isOutdatedWith = (text) => {
+    file.text = text;
+    return runner.isOutdated('worker1', '/A.ts');
+  };
+  expect(await isOutdatedWith('old')).toBe(false);
+  expect(await isOutdatedWith('new')).toBe(true);
+  expect(await isOutdatedWith('old')).toBe(false);
+  running[0].pid = 2;
+  expect(await isOutdatedWith('new')).toBe(false);
+});

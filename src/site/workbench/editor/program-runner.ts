@@ -25,8 +25,8 @@ export class ProgramRunner {
   readonly #watched = new Map<string, WatchedProgram>();
   /** Files whose old program is ending. A second request would start them twice. */
   readonly #starting = new Set<string>();
-  /** By file: the processes that ran when it was saved, and that the learner has to restart. */
-  readonly #outdated = new Map<string, readonly number[]>();
+  /** By file and pid: the file's text when the process was first seen. */
+  readonly #texts = new Map<string, ReadonlyMap<number, string>>();
 
   constructor(
     sandbox: () => Sandbox,
@@ -81,7 +81,8 @@ export class ProgramRunner {
     const program = this.#watched.get(machine);
     if (this.#starting.has(key)) return;
     const pids = await this.#pids(machine, path);
-    if (program?.path !== path) return void this.#outdated.set(key, pids);
+    // A process that is seen only now has an unknown text.
+    if (program?.path !== path) return void this.#textsOf(key, pids, '');
     const isRunning = 0 < pids.length;
     if (!isRunning && !program.hasCrashed) return;
     // Since a crash, the learner may have started something else in the program's terminal.
@@ -132,11 +133,22 @@ export class ProgramRunner {
     return 0 < (await this.#pids(machine, path)).length;
   }
 
-  /** Whether the program runs with the text that its file had before the last save. */
+  /** Whether the file has changed since its program started, by a save or by a command. */
   async isOutdated(machine: string, path: string): Promise<boolean> {
-    const outdated = this.#outdated.get(`${machine}:${path}`) ?? [];
-    if (outdated.length === 0) return false;
-    return (await this.#pids(machine, path)).some((pid) => outdated.includes(pid));
+    const key = `${machine}:${path}`;
+    const pids = await this.#pids(machine, path);
+    const { files } = this.#sandbox();
+    const bytes =
+      pids.length === 0 ? undefined : await files.read(machine, path).catch(() => undefined);
+    const text = new TextDecoder().decode(bytes);
+    return this.#textsOf(key, pids, text).some((each) => each !== text) && !this.#starting.has(key);
+  }
+
+  /** Returns the text that each process runs. Notes `text` for new processes, and forgets ended ones. */
+  #textsOf(key: string, pids: readonly number[], text: string): readonly string[] {
+    const texts = new Map(pids.map((pid) => [pid, this.#texts.get(key)?.get(pid) ?? text]));
+    this.#texts.set(key, texts);
+    return [...texts.values()];
   }
 
   async stop(machine: string, path: string): Promise<StopOutcome> {

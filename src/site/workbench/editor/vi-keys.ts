@@ -28,6 +28,9 @@ Vim.defineEx('write', 'w', (editor) => void fileOf(editor)?.save());
 Vim.defineEx('wq', 'wq', (editor) => void writeAndQuit(editor));
 Vim.defineEx('xit', 'x', (editor) => void writeAndQuit(editor));
 Vim.defineEx('quit', 'q', (editor, { argString }) => quit(editor, argString?.trim() === '!'));
+// Ctrl-V pastes, as in the terminal. Ctrl-Q selects a block, as in Vim on Windows.
+// @ts-expect-error: the declaration requires a mode, but this key is mapped without one.
+Vim.unmap('<C-v>');
 
 /** The keys of vi, with a status line for `:w`, `:wq`, `:x`, `:q` and `:q!`. */
 export function viKeys(file: ViFile): Extension {

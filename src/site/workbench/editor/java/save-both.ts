@@ -40,6 +40,7 @@ export async function saveBoth(
   if (old !== other && !(await ask(question, answers.replace))) return undefined;
 
   await files.write(machine, path, other);
+  if (!isTypeScript) void context.runner.saved(machine, path);
   editor.replace(own);
   editor.closeDiff();
   await editor.save();

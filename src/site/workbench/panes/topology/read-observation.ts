@@ -58,6 +58,7 @@ const observation = z.object({
   state: text,
   isPaused: z.boolean(),
   waitingRecords: count,
+  cacheDelayMs: z._default(z.number(), 0),
   subTopologies: listOf(subTopology, nodesMax),
   places: z._default(listOf(place, nodesMax), []),
   edges: listOf(edge, edgesMax),
