@@ -6,7 +6,7 @@ import type { SinkRecord } from '../api/record.ts';
 import { countedWarnings, type Warn } from '../api/warnings.ts';
 import { asSqlException, connect } from './connection.ts';
 import { sinkConfigDef, sinkProblems } from './sink-config.ts';
-import { rowOf } from './sink-row.ts';
+import { MisfitError, rowOf } from './sink-row.ts';
 import { writeRows } from './table-writer.ts';
 
 export const jdbcSink: SinkConnectorPlugin = {
@@ -24,15 +24,14 @@ export const jdbcSink: SinkConnectorPlugin = {
   },
 };
 
-/** With these errors of SQLite, the record is at fault. With others, such as a lock or a full disk, it must not be skipped. */
-const recordErrors = ['SQLITE_CONSTRAINT', 'SQLITE_MISMATCH', 'SQLITE_TOOBIG'];
-
 class JdbcSinkTask implements SinkTask {
   readonly #config: Config;
   readonly #context: SinkTaskContext;
   readonly #database: SqliteConnection;
   readonly #warn: Warn;
   #retries = 0;
+  /** The topics of which a row has been written, which shows that the settings fit them. */
+  readonly #provenTopics = new Set<string>();
 
   constructor(config: Config, context: SinkTaskContext, database: SqliteConnection) {
     this.#config = config;
@@ -52,7 +51,7 @@ class JdbcSinkTask implements SinkTask {
         });
       }
       if (this.#context.reportErrant === undefined) throw asSqlException(error);
-      for (const record of records) await this.#writeOrReport(record);
+      await this.#writeOrReport(records);
     }
     this.#retries = 0;
   }
@@ -64,18 +63,36 @@ class JdbcSinkTask implements SinkTask {
   async #write(records: readonly SinkRecord[]): Promise<void> {
     const rows = records.map((record) => rowOf(this.#config, record, this.#warn));
     await writeRows(this.#database, this.#config, rows, this.#warn);
+    for (const { topic, value } of records) if (value !== null) this.#provenTopics.add(topic);
   }
 
-  async #writeOrReport(record: SinkRecord): Promise<void> {
-    try {
-      await this.#write([record]);
-    } catch (error) {
-      const isErrant =
-        error instanceof SqliteError
-          ? recordErrors.includes(error.code)
-          : error instanceof ConnectError && !(error instanceof SettingError);
-      if (!isErrant) throw asSqlException(error);
-      this.#context.reportErrant?.(record, asSqlException(error));
+  /** Skips a misfit only if another record of its topic fits. Otherwise a wrong setting would discard the topic. */
+  async #writeOrReport(records: readonly SinkRecord[]): Promise<void> {
+    const undecided = new Map<SinkRecord, unknown>();
+    for (const record of records) {
+      try {
+        await this.#write([record]);
+      } catch (error) {
+        const culprit = culpritOf(error);
+        if (culprit === 'sink') throw asSqlException(error);
+        if (culprit === 'record' || this.#provenTopics.has(record.topic))
+          this.#context.reportErrant?.(record, asSqlException(error));
+        else undecided.set(record, asSqlException(error));
+      }
+    }
+    for (const [record, error] of undecided) {
+      if (!this.#provenTopics.has(record.topic)) throw error;
+      this.#context.reportErrant?.(record, error);
     }
   }
+}
+
+/** A lock, a full disk or a missing table is no reason to skip a record. */
+function culpritOf(error: unknown): 'record' | 'sink' | 'either' {
+  if (error instanceof SqliteError) {
+    if (error.code === 'SQLITE_ERROR') return 'either';
+    return /^SQLITE_(CONSTRAINT|MISMATCH|TOOBIG)$/.test(error.code) ? 'record' : 'sink';
+  }
+  if (error instanceof MisfitError) return 'either';
+  return error instanceof ConnectError && !(error instanceof SettingError) ? 'record' : 'sink';
 }

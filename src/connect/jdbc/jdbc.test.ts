@@ -9,7 +9,7 @@ import { openNodeSqlite } from '../../base/host/nodejs/node-sqlite.ts';
 import { statementsOf } from '../../base/sqlite/split-statements.ts';
 import { openWholeFile } from '../../base/sqlite/whole-file-sqlite.ts';
 import { Config } from '../api/config-def.ts';
-import { RetriableError, SettingError } from '../api/errors.ts';
+import { RetriableError } from '../api/errors.ts';
 import { jsonConverter } from '../converters/json/json-converter.ts';
 import { Struct } from '../data/schema.ts';
 import { valueText } from '../data/value-text.ts';
@@ -304,7 +304,33 @@ describe.each(Object.entries(hosts))('on %s', (_, openSqlite) => {
     const shop = await openShop(openSqlite);
     await shop.sql('create table orders (id, item)');
     const sink = await shop.sink(settings, { reportErrant() {} });
-    await expect(sink.put([record(1, { id: 1, item: 'tea' })])).rejects.toThrow(SettingError);
+    await expect(sink.put([record(1, { id: 1, item: 'tea' })])).rejects.toThrow(
+      /pk.fields|no field|is missing/,
+    );
+  });
+
+  test.each([
+    ['without the key', record(2, { item: '2' }, [item])],
+    ['without a schema', { ...record(2, null), valueSchema: null, value: new Map() }],
+    ['that is a string', { ...record(2, null), valueSchema: { type: 'string' }, value: 'oops' }],
+    [
+      'with a struct',
+      record(2, { id: 2, a: {} }, [id, { field: 'a', type: 'struct', fields: [] }]),
+    ],
+    ['that fails a function', record(2, { id: 2, item: '{bad' })],
+  ])('a record %s is skipped only among records that fit', async (_, bad) => {
+    const shop = await openShop(openSqlite);
+    await shop.sql('create table orders (id, item check (json(item) is not null))');
+    const skipped = [];
+    const sink = await shop.sink(
+      { 'pk.mode': 'record_value', 'pk.fields': 'id', 'max.retries': '0' },
+      { reportErrant: (errant) => skipped.push(errant) },
+    );
+    await expect(sink.put([bad])).rejects.toThrow();
+    await sink.put([bad, record(3, { id: 3, item: '3' })]);
+    await sink.put([bad]);
+    expect(skipped).toEqual([bad, bad]);
+    expect(await shop.sql('select id from orders')).toEqual(['3']);
   });
 
   test('a sink keeps a null if asked to, and reports a value that SQLite changes', async () => {

@@ -1,6 +1,6 @@
 import type { SqliteValue } from '../../base/sqlite/sqlite.ts';
 import type { Config } from '../api/config-def.ts';
-import { ConnectError, SettingError } from '../api/errors.ts';
+import { ConnectError } from '../api/errors.ts';
 import type { SinkRecord } from '../api/record.ts';
 import type { Warn } from '../api/warnings.ts';
 import { Decimal } from '../data/decimal.ts';
@@ -20,7 +20,12 @@ export interface Row {
   readonly rest: readonly Cell[] | null;
 }
 
-/** Throws SettingError if the settings do not fit the record's schema, or ConnectError for a bad record. */
+/** A record's schema and the settings do not fit together. Either may be wrong. */
+export class MisfitError extends ConnectError {
+  override readonly name = 'MisfitError';
+}
+
+/** Throws MisfitError, or ConnectError for a bad record. */
 export function rowOf(config: Config, given: SinkRecord, warn: Warn): Row {
   const record = withStruct(config, given);
   const table = config
@@ -41,7 +46,7 @@ export function rowOf(config: Config, given: SinkRecord, warn: Warn): Row {
       (allowed.length === 0 || allowed.includes(name)) && !key.some((cell) => cell.name === name),
   );
   if (key.length + names.length === 0)
-    throw new SettingError(`The record has no field for the table ${table}.`);
+    throw new MisfitError(`The record has no field for the table ${table}.`);
   return { table, key, rest: cellsOf(config, value, names) };
 }
 
@@ -75,7 +80,7 @@ function keyOf(config: Config, record: SinkRecord): readonly Cell[] {
   if (record.keySchema === null || source === null) throw misfit(record, 'key');
   const [name] = names;
   if (name !== undefined && names.length === 1) return [cell(name, record.keySchema, source)];
-  throw new SettingError('The key is no struct, so pk.fields must name exactly one column for it.');
+  throw new MisfitError('The key is no struct, so pk.fields must name exactly one column for it.');
 }
 
 function fieldNames({ schema }: Struct): readonly string[] {
@@ -89,7 +94,7 @@ function cellsOf(config: Config, struct: Struct, names: readonly string[]): read
     const keepsNull = field?.schema.isOptional && !config.boolean('replace.null.with.default');
     if (field !== undefined)
       return cell(name, field.schema, (keepsNull ? struct.values[at] : struct.get(name)) ?? null);
-    throw new SettingError(
+    throw new MisfitError(
       `pk.fields names ${name}, but the record has only ${fieldNames(struct).join(', ')}.`,
     );
   });
@@ -99,7 +104,7 @@ function cell(name: string, schema: Schema, value: Value): Cell {
   if (schema.fields === undefined && schema.valueSchema === undefined) {
     return { name, schema, value: toSqlite(schema, value) };
   }
-  throw new SettingError(
+  throw new MisfitError(
     `The field ${name} is a ${schema.type.toUpperCase()}, which doesn't have a mapping to a column type. Flatten it or leave it out.`,
   );
 }
@@ -122,7 +127,7 @@ function misfit(record: SinkRecord, part: 'key' | 'value'): ConnectError {
     found === null && part === 'value'
       ? 'To delete rows, set delete.enabled=true.'
       : `Check ${part}.converter: JSON needs its schema in each record.`;
-  return new (found === null ? ConnectError : SettingError)(
+  return new (found === null ? ConnectError : MisfitError)(
     `The sink requires records with ${needed}, but found record at (topic='${topic}',partition=${partition},offset=${offset}) with a ${javaClassOf(schema, found).split('.').at(-1)} ${part} and ${schema?.type ?? 'null'} ${part} schema. ${advice}`,
   );
 }

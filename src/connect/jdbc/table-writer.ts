@@ -11,7 +11,7 @@ import { Decimal } from '../data/decimal.ts';
 import { decimalName, isTemporal } from '../data/logical-types.ts';
 import type { Schema } from '../data/schema.ts';
 import { type Column, columnsOf, findColumn } from './connection.ts';
-import { type Cell, type Row, toSqlite } from './sink-row.ts';
+import { type Cell, MisfitError, type Row, toSqlite } from './sink-row.ts';
 
 /** Writes rows in one transaction, in their order. Rejects with SqliteError or ConnectError. */
 export function writeRows(
@@ -104,11 +104,11 @@ function changesFor(
   }
   const missingKey = missing.filter((cell) => key.includes(cell));
   if (0 < missingKey.length)
-    throw new SettingError(
+    throw new MisfitError(
       `Table ${name} lacks the key's columns (${namesOf(missingKey)}). Check pk.fields.`,
     );
   if (!config.boolean('auto.evolve') && missing.length === rest?.length)
-    throw new SettingError(
+    throw new MisfitError(
       `Table ${name} has none of the fields (${namesOf(missing)}) and auto-evolution is disabled`,
     );
   if (!config.boolean('auto.evolve')) {
