@@ -1,4 +1,4 @@
-import type { SqliteValue } from '../../base/sqlite/sqlite.ts';
+import { quoteName, type SqliteValue } from '../../base/sqlite/sqlite.ts';
 import { DataError } from '../api/errors.ts';
 import type { Warn } from '../api/warnings.ts';
 import { Decimal } from '../data/decimal.ts';
@@ -135,6 +135,13 @@ function widthOf(stored: SqliteValue): number {
   return stored === null ? -1 : ['bigint', 'number', 'string', 'object'].indexOf(typeof stored);
 }
 
+/** Returns an SQL aggregate for a sample of a column's widest values. Undefined if its declared type needs none. */
+export function widestOf({ name, type }: Column): string | undefined {
+  if (declaredTypes.some(([pattern]) => pattern.test(type))) return undefined;
+  // SQLite sorts these samples by their width.
+  return `max(CASE typeof(${quoteName(name)}) WHEN 'integer' THEN 0 WHEN 'real' THEN 0.5 WHEN 'text' THEN '' WHEN 'blob' THEN x'00' END)`;
+}
+
 /** Converts a column, page by page. Each value is exact, or gets a warning or a DataError. */
 export class ColumnReader {
   readonly #conversion: Conversion;
@@ -146,11 +153,15 @@ export class ColumnReader {
     this.#conversion = conversion;
   }
 
+  widenTo(sample: SqliteValue): void {
+    if (widthOf(this.#sample) < widthOf(sample)) this.#sample = sample;
+  }
+
   read(
     column: Column,
     page: readonly SqliteValue[],
   ): { readonly field: Field; readonly values: readonly Value[] } {
-    for (const stored of page) if (widthOf(this.#sample) < widthOf(stored)) this.#sample = stored;
+    for (const stored of page) this.widenTo(stored);
     const type = typeOf(column.type, this.#conversion.numericMapping, this.#sample);
     const values = page.map((stored) =>
       stored === null ? null : this.#convert(column, type, stored),

@@ -333,6 +333,16 @@ describe.each(Object.entries(hosts))('on %s', (_, openSqlite) => {
     expect(await shop.sql('select id from orders')).toEqual(['3']);
   });
 
+  test('columns without a type have one schema on all pages', async () => {
+    const shop = await openShop(openSqlite);
+    await shop.sql(
+      "create table t (a, b, c, d); insert into t values (null, 1, 1.5, 'a'), (1, 1.5, 'a', x'01')",
+    );
+    const records = await (await shop.source({ mode: 'bulk', 'batch.max.rows': '1' }))();
+    const types = records.map(({ valueSchema }) => valueSchema.fields.map((it) => it.schema.type));
+    expect(types).toEqual(Array(2).fill(['int64', 'float64', 'string', 'bytes']));
+  });
+
   test('a sink keeps a null if asked to, and reports a value that SQLite changes', async () => {
     const shop = await openShop(openSqlite);
     await shop.sql('create table t (item integer)');

@@ -10,7 +10,7 @@ import type { ConnectPorts } from '../api/ports.ts';
 import type { SourceMap, SourceRecord } from '../api/record.ts';
 import { countedWarnings, type Warn } from '../api/warnings.ts';
 import { type Schema, Struct } from '../data/schema.ts';
-import { ColumnReader, type Conversion } from './column-types.ts';
+import { ColumnReader, type Conversion, widestOf } from './column-types.ts';
 import { type Column, columnsOf, findColumn } from './connection.ts';
 import { queryOf } from './source-config.ts';
 import { zoneOffsetOf } from './time-zone.ts';
@@ -119,8 +119,29 @@ export class TablePoller {
     if (columns.length === 0) return undefined;
     const position = this.#positionColumns(columns, nowMs);
     await this.#reportUnreachable(database, position);
-    const cursor = await database.openCursor(this.#select(columns, position, nowMs));
+    const select = this.#select(columns, position, nowMs);
+    await this.#inferTypes(database, columns, select);
+    const cursor = await database.openCursor(select);
     return { cursor, columns, next: cursor.next() };
+  }
+
+  /** A column without a type gets it from the whole result, so that all pages have one schema. */
+  async #inferTypes(
+    database: SqliteConnection,
+    columns: readonly Column[],
+    select: string,
+  ): Promise<void> {
+    const untyped = columns.filter((column) => widestOf(column) !== undefined);
+    if (untyped.length === 0) return;
+    const { rows } = await database.run(`SELECT ${untyped.map(widestOf)} FROM (${select}\n)`);
+    for (const [at, column] of untyped.entries())
+      this.#readerOf(column).widenTo(rows[0]?.[at] ?? null);
+  }
+
+  #readerOf({ name }: Column): ColumnReader {
+    const reader = this.#readers.get(name) ?? new ColumnReader(this.#conversion);
+    this.#readers.set(name, reader);
+    return reader;
   }
 
   async #reportUnreachable(
@@ -213,14 +234,12 @@ export class TablePoller {
     rows: readonly (readonly SqliteValue[])[],
   ): readonly SourceRecord[] {
     if (rows.length === 0) return [];
-    const converted = columns.map((column, at) => {
-      const reader = this.#readers.get(column.name) ?? new ColumnReader(this.#conversion);
-      this.#readers.set(column.name, reader);
-      return reader.read(
+    const converted = columns.map((column, at) =>
+      this.#readerOf(column).read(
         column,
         rows.map((row) => row[2 + at] ?? null),
-      );
-    });
+      ),
+    );
     const fields = converted.map(({ field }) => field);
     if (JSON.stringify(fields) !== JSON.stringify(this.#schema.fields)) {
       this.#schema = {
