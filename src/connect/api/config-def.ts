@@ -39,7 +39,10 @@ export function parseSetting(
     const problem = `Missing required configuration "${key.name}" which has no default value.`;
     return { value: null, problem };
   }
-  const parsed = parseConfigValue(key, text);
+  // JSON may write a whole number as 1.0 or 1e3.
+  const isWhole =
+    /^(SHORT|INT|LONG)$/.test(key.type) && /^-?\d+(\.0+|(\.\d+)?e\+?\d+)$/i.test(text);
+  const parsed = parseConfigValue(key, isWhole ? `${Number(text)}` : text);
   return parsed.kind === 'valid' ? parsed : { value: null, problem: parsed.message };
 }
 
@@ -101,6 +104,18 @@ export function unsupported(name: string, ...accepted: readonly string[]): Confi
   const validator: ConfigValidator = (value) =>
     ['', ...accepted].includes(`${value}`.toLowerCase()) ? undefined : documentation;
   return { name, type: 'STRING', defaultValue: null, importance: 'LOW', documentation, validator };
+}
+
+/** An unsupported setting that affects only some data. A task calls `refuseIfSet` when it meets such data. */
+export function unsupportedFor(name: string, data: string): ConfigKey {
+  const documentation = `This worker does not support it for ${data}.`;
+  return { name, type: 'STRING', defaultValue: null, importance: 'LOW', documentation };
+}
+
+/** Throws SettingError, unless the setting is empty or has the value that asks for what happens here. */
+export function refuseIfSet(config: Config, name: string, accepted = ''): void {
+  if (['', accepted].includes(config.string(name).toLowerCase())) return;
+  throw new SettingError(`${name} would change this data, but is not supported here. Remove it.`);
 }
 
 /** Returns the warning for a setting that nothing reads. */

@@ -24,7 +24,12 @@ export const jdbcSource: SourceConnectorPlugin = {
   validate: sourceProblems,
 
   async start(config, context) {
-    if (queryOf(config) !== '') return { taskConfigs: () => [config.properties] };
+    if (queryOf(config) !== '') {
+      for (const name of ['table.include.list', 'table.exclude.list'])
+        if (0 < config.list(name).length)
+          context.ports.logger.log('WARN', className, `${name} has no effect on a query.`);
+      return { taskConfigs: () => [config.properties] };
+    }
     const database = await connect(config, context);
     const all = await firstTables(config, database, context).catch(async (error: unknown) => {
       await database.close();

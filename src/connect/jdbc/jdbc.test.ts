@@ -343,6 +343,25 @@ describe.each(Object.entries(hosts))('on %s', (_, openSqlite) => {
     expect(types).toEqual(Array(2).fill(['int64', 'float64', 'string', 'bytes']));
   });
 
+  test('settings that 0.5.0 accepted are refused only for data that they would change', async () => {
+    const shop = await openShop(openSqlite);
+    await shop.sql('create table t (n numeric(5)); insert into t values (1)');
+    const poll = await shop.source({
+      mode: 'bulk',
+      'batch.max.rows': '1.0',
+      'query.retry.attempts': '1e3',
+      'numeric.precision.mapping': 'true',
+      'timestamp.granularity': 'nanos_long',
+    });
+    expect((await poll())[0].value.get('n')).toBe(1n);
+    await shop.sql('alter table t add at timestamp');
+    await expect(poll()).rejects.toThrow('timestamp.granularity would change');
+
+    const sink = await shop.sink({ 'auto.create': 'true', 'timestamp.fields.list': 'at, item' });
+    await sink.put([record(1, { id: 1 }, [id])]);
+    await expect(sink.put([record(2, { id: 2, item: 'x' })])).rejects.toThrow('fields.list');
+  });
+
   test('a sink keeps a null if asked to, and reports a value that SQLite changes', async () => {
     const shop = await openShop(openSqlite);
     await shop.sql('create table t (item integer)');

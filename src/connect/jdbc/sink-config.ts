@@ -3,7 +3,7 @@ import {
   nonEmpty,
   oneOfIgnoringCase,
 } from '../../kafka/controller/configs/config-validators.ts';
-import { type Config, type ConfigDef, unsupported } from '../api/config-def.ts';
+import { type Config, type ConfigDef, unsupported, unsupportedFor } from '../api/config-def.ts';
 import { connectionSettings, setting } from './connection.ts';
 
 export const topicMark = `\${topic}`;
@@ -71,8 +71,8 @@ export const sinkConfigDef: ConfigDef = [
     ['STRING', 'record_value', nonEmpty],
     'The column for a value that is a string with a schema.',
   ),
-  unsupported('date.calendar.system', 'legacy'),
-  unsupported('timestamp.fields.list'),
+  unsupported('date.calendar.system', 'legacy', 'proleptic_gregorian'),
+  unsupportedFor('timestamp.fields.list', 'records with one of these fields'),
 ];
 
 export function sinkProblems(config: Config): Readonly<Record<string, string>> {

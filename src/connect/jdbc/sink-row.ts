@@ -1,5 +1,5 @@
 import type { SqliteValue } from '../../base/sqlite/sqlite.ts';
-import type { Config } from '../api/config-def.ts';
+import { type Config, refuseIfSet } from '../api/config-def.ts';
 import { ConnectError } from '../api/errors.ts';
 import type { SinkRecord } from '../api/record.ts';
 import type { Warn } from '../api/warnings.ts';
@@ -88,6 +88,9 @@ function fieldNames({ schema }: Struct): readonly string[] {
 }
 
 function cellsOf(config: Config, struct: Struct, names: readonly string[]): readonly Cell[] {
+  const timestamps = config.string('timestamp.fields.list').split(',');
+  if (timestamps.some((name) => names.includes(name.trim())))
+    refuseIfSet(config, 'timestamp.fields.list');
   return names.map((name) => {
     const at = struct.schema.fields?.findIndex((each) => each.name === name) ?? -1;
     const field = struct.schema.fields?.[at];

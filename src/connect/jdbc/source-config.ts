@@ -3,7 +3,7 @@ import {
   type ConfigValidator,
   oneOf,
 } from '../../kafka/controller/configs/config-validators.ts';
-import { type Config, type ConfigDef, unsupported } from '../api/config-def.ts';
+import { type Config, type ConfigDef, unsupported, unsupportedFor } from '../api/config-def.ts';
 import { regexProblem } from '../transforms/java-regex.ts';
 import { connectionSettings, setting } from './connection.ts';
 import { hasSummerTime } from './time-zone.ts';
@@ -92,9 +92,13 @@ export const sourceConfigDef: ConfigDef = [
     ['STRING', 'none', oneOf('none', 'precision_only', 'best_fit', 'best_fit_eager_double')],
     'Whether a column such as NUMERIC(10,2) is a Decimal (none), or an int64 or float64.',
   ),
-  unsupported('numeric.precision.mapping', 'false'),
-  unsupported('date.calendar.system', 'legacy'),
-  unsupported('timestamp.granularity', 'connect_logical'),
+  setting(
+    'numeric.precision.mapping',
+    ['BOOLEAN', 'false'],
+    'The former name of numeric.mapping=precision_only.',
+  ),
+  unsupported('date.calendar.system', 'legacy', 'proleptic_gregorian'),
+  unsupportedFor('timestamp.granularity', 'tables with a timestamp'),
   unsupported('timestamp.columns.mapping'),
   unsupported('incrementing.column.mapping'),
 ];
@@ -104,14 +108,17 @@ export function queryOf(config: Config): string {
   return config.string('query.masked') || config.string('query');
 }
 
+export function numericMappingOf(config: Config): string {
+  const isFormer =
+    config.boolean('numeric.precision.mapping') && !('numeric.mapping' in config.properties);
+  return isFormer ? 'precision_only' : config.string('numeric.mapping');
+}
+
 export function sourceProblems(config: Config): Readonly<Record<string, string>> {
   const hasQuery = queryOf(config) !== '';
-  const lists = [
-    'table.whitelist',
-    'table.blacklist',
-    'table.include.list',
-    'table.exclude.list',
-  ].filter((name) => 0 < config.list(name).length);
+  const lists = ['table.whitelist', 'table.blacklist'].filter(
+    (name) => 0 < config.list(name).length,
+  );
   const needsTimestamp = config.string('mode').includes('timestamp');
   return {
     ...(config.string('query') !== '' &&

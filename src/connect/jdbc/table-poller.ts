@@ -4,15 +4,16 @@ import {
   type SqliteCursor,
   type SqliteValue,
 } from '../../base/sqlite/sqlite.ts';
-import type { Config } from '../api/config-def.ts';
+import { type Config, refuseIfSet } from '../api/config-def.ts';
 import { ConnectError } from '../api/errors.ts';
 import type { ConnectPorts } from '../api/ports.ts';
 import type { SourceMap, SourceRecord } from '../api/record.ts';
 import { countedWarnings, type Warn } from '../api/warnings.ts';
+import { timestampName } from '../data/logical-types.ts';
 import { type Schema, Struct } from '../data/schema.ts';
 import { ColumnReader, type Conversion, widestOf } from './column-types.ts';
 import { type Column, columnsOf, findColumn } from './connection.ts';
-import { queryOf } from './source-config.ts';
+import { numericMappingOf, queryOf } from './source-config.ts';
 import { zoneOffsetOf } from './time-zone.ts';
 
 /** Returns the source partition of a table, or of the query if there is no table. */
@@ -68,7 +69,7 @@ export class TablePoller {
     const warn = countedWarnings(logger, 'io.confluent.connect.jdbc.source.JdbcSourceTask');
     this.#warn = (message) => warn(`${table ?? 'The query'}: ${message}`);
     this.#conversion = {
-      numericMapping: config.string('numeric.mapping'),
+      numericMapping: numericMappingOf(config),
       offsetAt: zoneOffsetOf(config.string('db.timezone')) ?? (() => 0),
       warn: this.#warn,
     };
@@ -241,6 +242,8 @@ export class TablePoller {
       ),
     );
     const fields = converted.map(({ field }) => field);
+    if (fields.some(({ schema }) => schema.name === timestampName))
+      refuseIfSet(this.#config, 'timestamp.granularity', 'connect_logical');
     if (JSON.stringify(fields) !== JSON.stringify(this.#schema.fields)) {
       this.#schema = {
         type: 'struct',

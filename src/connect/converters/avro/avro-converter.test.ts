@@ -136,3 +136,20 @@ test('scrub.invalid.names makes a column’s name fit for Avro', async () => {
   const bytes = await write('scrubbed', row, { 'scrub.invalid.names': 'true' });
   expect({ ...(await client.decode(bytes)) }).toEqual({ x1st_id: 7 });
 });
+
+test('an unsupported setting is refused only for data that it would change', async () => {
+  const settings = { 'ignore.default.for.nullables': 'true' };
+  const bytes = await write('plain', data(account(id), { id: 1 }), settings);
+  const sink = await converter({ ...settings, 'use.schema.id': '1' });
+  expect((await sink.toConnectData('t', bytes)).value.get('id')).toBe(1);
+
+  const nullable = data(account({ ...id, optional: true, default: 7 }), { id: 1 });
+  const refusal = { name: 'SettingError' };
+  await expect(write('nullable', nullable, settings)).rejects.toMatchObject(refusal);
+  await expect(write('nullable', nullable, { 'use.schema.id': '1' })).rejects.toMatchObject(
+    refusal,
+  );
+  await expect(sink.toConnectData('t', await write('nullable', nullable))).rejects.toMatchObject(
+    refusal,
+  );
+});

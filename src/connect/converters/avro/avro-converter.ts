@@ -1,7 +1,13 @@
 import { readAvro, writeAvro } from '../../../kafka/avro/avro-bytes.ts';
 import type { AvroType } from '../../../kafka/avro/avro-type.ts';
 import { type ConfigValue, oneOf } from '../../../kafka/controller/configs/config-validators.ts';
-import { type Config, type ConfigDef, unsupported } from '../../api/config-def.ts';
+import {
+  type Config,
+  type ConfigDef,
+  refuseIfSet,
+  unsupported,
+  unsupportedFor,
+} from '../../api/config-def.ts';
 import type { Converter, ConverterPlugin } from '../../api/converter.ts';
 import { DataError, RetriableError, SettingError } from '../../api/errors.ts';
 import { perSchema, type Schema, type SchemaAndValue, type Value } from '../../data/schema.ts';
@@ -53,9 +59,9 @@ const configDef: ConfigDef = [
     defaultValue: 'false',
     documentation: 'Whether characters that Avro does not allow in a name are replaced.',
   },
-  unsupported('use.schema.id', '-1'),
+  unsupportedFor('use.schema.id', 'sources'),
   unsupported('use.latest.with.metadata'),
-  unsupported('ignore.default.for.nullables', 'false'),
+  unsupportedFor('ignore.default.for.nullables', 'optional fields with a default'),
   unsupported('rule.executors'),
   ...['key', 'value'].map((part) => ({
     name: `${part}.subject.name.strategy`,
@@ -140,6 +146,8 @@ class AvroConverter implements Converter {
   }
 
   async #register(topic: string, schema: Schema): Promise<RegisteredType> {
+    refuseIfSet(this.#config, 'use.schema.id', '-1');
+    this.#checkDefaults(schema);
     const subject = this.#subject(topic, schema);
     const text = toAvroSchema(schema, this.#config.boolean('connect.meta.data'));
     let registered: RegisteredType;
@@ -163,12 +171,21 @@ class AvroConverter implements Converter {
   async #load(id: number) {
     const type = await this.#registry.typeWithId(id);
     const reading = { type, ...readingOf(type) };
+    this.#checkDefaults(reading.schema);
     this.#byId.set(id, reading);
     return reading;
+  }
+
+  #checkDefaults({ isOptional, defaultValue = null, fields = [], valueSchema }: Schema): void {
+    if (isOptional && defaultValue !== null)
+      refuseIfSet(this.#config, 'ignore.default.for.nullables', 'false');
+    for (const { schema } of fields) this.#checkDefaults(schema);
+    if (valueSchema) this.#checkDefaults(valueSchema);
   }
 }
 
 function failure(message: string, error: unknown): Error {
+  if (error instanceof SettingError) return error;
   if (error instanceof RetriableError) return new RetriableError(message, { cause: error });
   const cause = 'javaName' in Object(error) ? error : serializationError((error as Error).message);
   return new DataError(message, { cause });
