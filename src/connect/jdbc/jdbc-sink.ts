@@ -1,12 +1,12 @@
-import { type SqliteConnection, SqliteError } from '../../base/sqlite/sqlite.ts';
+import { quoteName, type SqliteConnection, SqliteError } from '../../base/sqlite/sqlite.ts';
 import { Config } from '../api/config-def.ts';
 import type { SinkConnectorPlugin, SinkTask, SinkTaskContext } from '../api/connector.ts';
 import { ConnectError, RetriableError, SettingError } from '../api/errors.ts';
 import type { SinkRecord } from '../api/record.ts';
 import { countedWarnings, type Warn } from '../api/warnings.ts';
-import { asSqlException, connect } from './connection.ts';
+import { asSqlException, columnsOf, connect, findColumn } from './connection.ts';
 import { sinkConfigDef, sinkProblems } from './sink-config.ts';
-import { MisfitError, rowOf } from './sink-row.ts';
+import { MisfitError, rowOf, tableOf } from './sink-row.ts';
 import { writeRows } from './table-writer.ts';
 
 export const jdbcSink: SinkConnectorPlugin = {
@@ -81,9 +81,21 @@ class JdbcSinkTask implements SinkTask {
       }
     }
     for (const [record, error] of undecided) {
-      if (!this.#provenTopics.has(record.topic)) throw error;
+      if (!this.#provenTopics.has(record.topic) && !(await this.#resumesAt(record))) throw error;
       this.#context.reportErrant?.(record, error);
     }
+  }
+
+  /** Whether an earlier task seems to have filled the table. That is no proof, so a dead letter topic must keep the record. */
+  async #resumesAt({ topic, offset }: SinkRecord): Promise<boolean> {
+    const config = this.#config;
+    if (offset === 0 || !config.properties['errors.deadletterqueue.topic.name']) return false;
+    const table = tableOf(config, topic);
+    const columns = await columnsOf(this.#database, table);
+    const named = [...config.list('pk.fields'), ...config.list('fields.whitelist')];
+    if (columns.length === 0 || !named.every((name) => findColumn(columns, name))) return false;
+    const { rows } = await this.#database.run(`SELECT 1 FROM ${quoteName(table)} LIMIT 1`);
+    return 0 < rows.length;
   }
 }
 

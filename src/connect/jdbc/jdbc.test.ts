@@ -362,6 +362,41 @@ describe.each(Object.entries(hosts))('on %s', (_, openSqlite) => {
     await expect(sink.put([record(2, { id: 2, item: 'x' })])).rejects.toThrow('fields.list');
   });
 
+  test('a restarted sink skips a stray string, but not the records that a mistyped key misses', async () => {
+    const shop = await openShop(openSqlite);
+    await shop.sql("create table orders (id, item); insert into orders values (1, 'tea')");
+    const skipped = [];
+    const start = (settings) =>
+      shop.sink(
+        { 'errors.deadletterqueue.topic.name': 'dead', 'auto.evolve': 'true', ...settings },
+        { reportErrant: (errant) => skipped.push(errant) },
+      );
+    const stray = {
+      ...record(2, null),
+      valueSchema: { type: 'string', isOptional: true },
+      value: 'hi',
+    };
+    await (await start({})).put([stray]);
+    const mistyped = await start({ 'pk.mode': 'record_value', 'pk.fields': 'di' });
+    await expect(mistyped.put([record(3, { id: 3, item: 'rice' })])).rejects.toThrow('pk.fields');
+    expect(skipped).toEqual([stray]);
+    expect(await shop.sql('select * from orders')).toEqual(['1|tea']);
+  });
+
+  test('a sink updates a virtual table', async () => {
+    const shop = await openShop(openSqlite);
+    await shop.sql(
+      "create virtual table orders using fts4 (id, item); insert into orders values (1, 'tea')",
+    );
+    const sink = await shop.sink({
+      'insert.mode': 'update',
+      'pk.mode': 'record_value',
+      'pk.fields': 'id',
+    });
+    await sink.put([record(1, { id: 1, item: 'rice' })]);
+    expect(await shop.sql('select item from orders')).toEqual(['rice']);
+  });
+
   test('a sink keeps a null if asked to, and reports a value that SQLite changes', async () => {
     const shop = await openShop(openSqlite);
     await shop.sql('create table t (item integer)');
@@ -497,13 +532,12 @@ describe.each(Object.entries(hosts))('on %s', (_, openSqlite) => {
     expect(await shop.sql('select * from orders')).toEqual([]);
     await sink.put([good[0], ...good]);
     await sink.put([record(3, null)]);
-    await expect(sink.put([{ ...good[0], valueSchema: null, value: new Map() }])).rejects.toThrow(
-      'with a HashMap value',
-    );
+    await sink.put([{ ...good[0], valueSchema: null, value: new Map() }]);
     expect(await shop.sql('select * from orders')).toEqual(['1|tea', '2|tea']);
     expect(errant).toEqual([
       '[SQLITE_CONSTRAINT] UNIQUE constraint failed: orders.id',
       expect.stringContaining('delete.enabled'),
+      expect.stringContaining('with a HashMap value'),
     ]);
   });
 });

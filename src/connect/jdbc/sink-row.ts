@@ -18,6 +18,8 @@ export interface Row {
   readonly key: readonly Cell[];
   /** The other columns. null deletes the row. */
   readonly rest: readonly Cell[] | null;
+  /** A string among structs is a mistake, so no table gets a further column for it. */
+  readonly isPlainString?: boolean;
 }
 
 /** A record's schema and the settings do not fit together. Either may be wrong. */
@@ -28,10 +30,7 @@ export class MisfitError extends ConnectError {
 /** Throws MisfitError, or ConnectError for a bad record. */
 export function rowOf(config: Config, given: SinkRecord, warn: Warn): Row {
   const record = withStruct(config, given);
-  const table = config
-    .string('table.name.format')
-    .replace(/^main\./i, '')
-    .replaceAll(topicMark, () => record.topic);
+  const table = tableOf(config, record.topic);
   const { value } = record;
   if (value === null && config.boolean('delete.enabled'))
     return { table, key: keyOf(config, record), rest: null };
@@ -47,7 +46,14 @@ export function rowOf(config: Config, given: SinkRecord, warn: Warn): Row {
   );
   if (key.length + names.length === 0)
     throw new MisfitError(`The record has no field for the table ${table}.`);
-  return { table, key, rest: cellsOf(config, value, names) };
+  return { table, key, rest: cellsOf(config, value, names), isPlainString: record !== given };
+}
+
+export function tableOf(config: Config, topic: string): string {
+  return config
+    .string('table.name.format')
+    .replace(/^main\./i, '')
+    .replaceAll(topicMark, () => topic);
 }
 
 /** A plain string becomes a row of one column. */

@@ -45,7 +45,13 @@ async function writeRow(
   const values = cells.map(({ value }) => value);
   if (row.rest === null) return void (await database.run(sql, values));
   const written = [...row.key, ...row.rest];
-  const [stored] = (await database.run(`${sql} RETURNING ${namesOf(written)}`, values)).rows;
+  const result = await database
+    .run(`${sql} RETURNING ${namesOf(written)}`, values)
+    .catch((error: Error) => {
+      if (!error.message.includes('not available on virtual tables')) throw error;
+    });
+  if (!result) return void (await database.run(sql, values));
+  const [stored] = result.rows;
   if (stored === undefined)
     return warn(`A record has changed no row of ${row.table}, with insert.mode=${mode}.`);
   for (const [at, cell] of written.entries())
@@ -87,7 +93,7 @@ function namesOf(cells: readonly Cell[]): string {
 /** Returns the statements that give the table all columns of the row. */
 function changesFor(
   config: Config,
-  { table, key, rest }: Row,
+  { table, key, rest, isPlainString }: Row,
   columns: readonly Column[],
 ): readonly string[] {
   const name = quoteName(table);
@@ -107,6 +113,8 @@ function changesFor(
     throw new MisfitError(
       `Table ${name} lacks the key's columns (${namesOf(missingKey)}). Check pk.fields.`,
     );
+  if (isPlainString)
+    throw new MisfitError(`Table ${name} has no column ${namesOf(missing)} for a plain string.`);
   if (!config.boolean('auto.evolve') && missing.length === rest?.length)
     throw new MisfitError(
       `Table ${name} has none of the fields (${namesOf(missing)}) and auto-evolution is disabled`,
