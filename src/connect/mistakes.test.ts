@@ -107,3 +107,11 @@ test('on request, no configuration shows a secret, and a script can send back wh
       expect((await user.call(`GET /connectors/${name}/config`)).body).toMatchObject(secrets);
   });
 });
+
+test('a script may write a whole number as a float', () => {
+  expect(parseObject('{"position": 8.0, "n": 1e3, "transforms.a.static.value": 1.0}')).toEqual({
+    position: 8,
+    n: 1000,
+    'transforms.a.static.value': '1.0',
+  });
+});

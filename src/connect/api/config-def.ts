@@ -39,10 +39,7 @@ export function parseSetting(
     const problem = `Missing required configuration "${key.name}" which has no default value.`;
     return { value: null, problem };
   }
-  // JSON may write a whole number as 1.0 or 1e3.
-  const isWhole =
-    /^(SHORT|INT|LONG)$/.test(key.type) && /^-?\d+(\.0+|(\.\d+)?e\+?\d+)$/i.test(text);
-  const parsed = parseConfigValue(key, isWhole ? `${Number(text)}` : text);
+  const parsed = parseConfigValue(key, text);
   return parsed.kind === 'valid' ? parsed : { value: null, problem: parsed.message };
 }
 

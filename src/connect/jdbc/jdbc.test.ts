@@ -348,8 +348,6 @@ describe.each(Object.entries(hosts))('on %s', (_, openSqlite) => {
     await shop.sql('create table t (n numeric(5)); insert into t values (1)');
     const poll = await shop.source({
       mode: 'bulk',
-      'batch.max.rows': '1.0',
-      'query.retry.attempts': '1e3',
       'numeric.precision.mapping': 'true',
       'timestamp.granularity': 'nanos_long',
     });
@@ -395,6 +393,15 @@ describe.each(Object.entries(hosts))('on %s', (_, openSqlite) => {
     });
     await sink.put([record(1, { id: 1, item: 'rice' })]);
     expect(await shop.sql('select item from orders')).toEqual(['rice']);
+  });
+
+  test('a column mapping is refused unless it names the column in use', async () => {
+    const shop = await openShop(openSqlite);
+    await shop.sql('create table t (id integer primary key, n); insert into t values (1, 1)');
+    const pollWith = async (mapping) =>
+      (await shop.source({ mode: 'incrementing', 'incrementing.column.mapping': mapping }))();
+    expect(await pollWith('.*:id')).toHaveLength(1);
+    await expect(pollWith('.*:n')).rejects.toThrow('incrementing.column.mapping');
   });
 
   test('a sink keeps a null if asked to, and reports a value that SQLite changes', async () => {

@@ -99,8 +99,8 @@ export const sourceConfigDef: ConfigDef = [
   ),
   unsupported('date.calendar.system', 'legacy', 'proleptic_gregorian'),
   unsupportedFor('timestamp.granularity', 'tables with a timestamp'),
-  unsupported('timestamp.columns.mapping'),
-  unsupported('incrementing.column.mapping'),
+  unsupportedFor('timestamp.columns.mapping', 'other columns than the mode reads anyway'),
+  unsupportedFor('incrementing.column.mapping', 'other columns than the mode reads anyway'),
 ];
 
 /** Returns '' for a connector that reads tables. */

@@ -202,12 +202,22 @@ export class TablePoller {
       );
     }
     const timeNames = this.#config.list('timestamp.column.name');
+    if (this.#usesId) this.#checkMapping('incrementing.column.mapping', `${idName}`);
+    if (this.#usesTimestamp)
+      this.#checkMapping('timestamp.columns.mapping', `[${timeNames.join('|')}]`);
     return {
       timestamp: this.#usesTimestamp
         ? asMilliseconds(this.#firstOf(columns, timeNames), this.#conversion.offsetAt(nowMs))
         : 'NULL',
       incrementing: this.#usesId ? this.#firstOf(columns, [idName ?? '']) : 'NULL',
     };
+  }
+
+  /** A mapping lists `TABLES:COLUMNS`. */
+  #checkMapping(name: string, columns: string): void {
+    const entries = this.#config.string(name).split(',');
+    if (!entries.every((entry) => entry.trim().endsWith(`:${columns}`)))
+      refuseIfSet(this.#config, name);
   }
 
   /** Returns SQL for the first of these columns that is not NULL. */

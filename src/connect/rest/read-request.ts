@@ -43,11 +43,17 @@ export function parseObject(text: string): Fields {
   return objectIn(JSON.parse(withExactNumbers(json)), 'The body');
 }
 
-/** Quotes the numbers that a double would change, such as 9007199254740993 and 1.10. */
+/**
+ * Quotes the numbers that a double would change, such as 9007199254740993 and 1.10. A script may write a whole number
+ * as 5.0, so that spelling is kept only for a transform, which may put it into records.
+ */
 function withExactNumbers(json: string): string {
-  return json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d[\d.eE+-]*)/g, (token, number?: string) =>
-    number === undefined || `${Number(number)}` === number ? token : `"${number}"`,
-  );
+  let name = '';
+  return json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) => {
+    if (token.startsWith('"')) name = token;
+    const isWhole = Number.isSafeInteger(Number(token)) && !name.startsWith('"transforms.');
+    return token === name || isWhole || `${Number(token)}` === token ? token : `"${token}"`;
+  });
 }
 
 /** `curl -d` removes line breaks, so the parser's line number does not help. */
