@@ -119,6 +119,12 @@ test('each bad launch is refused with its cause', async () => {
   expect(instructor.received.filter(({ type }) => type === 'learner')).toEqual([]);
 });
 
+test('a launch works on a laptop whose clock is eight hours behind', async () => {
+  const { launch } = await openCourse();
+  const iat = Date.now() / 1000 + 8 * 3600;
+  expect(await launch({ iat, exp: iat + 600 })).toBe('signed in');
+});
+
 test('through a term, a copied course works, grades use the token audience, and refusals name their cause', async () => {
   const { audiences, owner, instructor, room, register, launch } = await openCourse();
   await register({ tokenAudience: 'tokens' });

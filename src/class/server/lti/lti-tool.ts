@@ -124,8 +124,6 @@ export class LtiTool {
         audience,
         algorithms: ['RS256'],
         requiredClaims: ['exp', 'iat'],
-        // This also refuses a token from the future.
-        maxTokenAge: '1 day',
         clockTolerance: 60,
       };
       return jwtVerify(
@@ -134,6 +132,9 @@ export class LtiTool {
         rules,
       );
     });
+    // A laptop's clock may be hours behind the platform's.
+    if (86_400 < Math.abs(Number(payload.iat) - Date.now() / 1000))
+      throw refusal('bad-token', 'The token’s "iat" is more than a day from this server’s clock.');
     const expiresAtMs = Number.parseInt(state, 10);
     for (const [old, atMs] of this.#used) if (atMs < Date.now()) this.#used.delete(old);
     if (expiresAtMs <= Date.now())
