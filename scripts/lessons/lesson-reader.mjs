@@ -103,7 +103,10 @@ function definitionOf(id, stepId) {
 async function runCommand(command, line) {
   await command.locator('[data-action="run"]').click();
   await pause(readingMs);
-  const [refusal = ''] = await command.locator('[data-result]:not(:has(pre))').allTextContents();
+  // In one call, because output may arrive between finding the element and reading it.
+  const refusal = await command.evaluate(
+    (element) => element.querySelector('[data-result]:not(:has(pre))')?.textContent ?? '',
+  );
   if (refusal !== '') throw new Error(`${line}: ${refusal}`);
   const terminal = await terminalOf(command);
   const isFurther = terminal.includes('-');
