@@ -250,3 +250,16 @@ test('Java that is replaced while the compiler loads is not checked any more', a
   expect(errors).toEqual([]);
   await context.close();
 });
+
+test('the front tab stays in view when the window narrows to a phone’s', async () => {
+  const { page } = await site.open('/en/00-start/01-first-message/');
+  await page.evaluate('lab.start()');
+  for (const name of ['first', 'second', 'third', 'fourth'])
+    await page.evaluate(`lab.openFile('worker1', '/home/learner/the-${name}-file.txt')`);
+  await page.setViewportSize({ width: 390, height: 650 });
+  const tab = page.locator('.dv-active-tab');
+  await expect.poll(() => tab.count()).toBe(1);
+  const overhang = (it) =>
+    it.getBoundingClientRect().right - it.parentElement.getBoundingClientRect().right;
+  await expect.poll(() => tab.evaluate(overhang)).toBeLessThan(1);
+});

@@ -12,6 +12,7 @@ import 'dockview/dist/styles/dockview.css';
 import { render, type VNode } from 'preact';
 import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { fromGrid, toGrid } from './dock-grid.ts';
+import { keepFrontTabInView } from './front-tab.ts';
 import type { Space } from './layout.ts';
 import { type Layout, stacksOf } from './layout.ts';
 import { labelOf, type Pane } from './pane.ts';
@@ -232,12 +233,18 @@ export class Dock {
     const update = () => {
       front.value = this.#options.panes.get(group.activePanel?.id ?? '');
     };
+    let stop = () => {};
     // A loaded group gets its panels without an event.
     const init = () => {
       group.api.onDidActivePanelChange(update);
       queueMicrotask(update);
+      stop = keepFrontTabInView(group.element);
     };
-    return { ...header, init };
+    const dispose = () => {
+      stop();
+      header.dispose();
+    };
+    return { ...header, init, dispose };
   }
 
   #pane(id: string): Pane {
