@@ -102,7 +102,7 @@ export function labStartSection({ promptMs }: LabStartFigures): string[] {
   return [
     '## From *Start lab* to a prompt',
     '',
-    `Chromium opens the first lesson from localhost in a new profile. The mouse moves, and the click comes five seconds later. There are ${promptMs.length} runs.`,
+    `Chromium opens the first lesson from localhost in a new profile. The mouse stays over the text, so the click five seconds later also loads the lab’s code. There are ${promptMs.length} runs.`,
     '',
     ...table(['', 'tab'], [['click to prompt, ms', withRange(promptMs)]]),
   ];
