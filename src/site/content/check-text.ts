@@ -13,7 +13,7 @@ const components: Readonly<Record<string, string>> = {
   BenchTable: '',
   Code: 'code lang?',
   Command:
-    'run machine? terminal? interrupt? input? fails? vary? values? editable? inTerminal? noExample?',
+    'run machine? terminal? interrupt? input? fails? vary? values? editable? inTerminal? noExample? beforeEdit? waitS?',
   Drawing: 'caption of',
   Figure: 'caption',
   File: 'path machine? show? noExample?',

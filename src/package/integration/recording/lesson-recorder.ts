@@ -84,14 +84,19 @@ export class LessonRecorder {
   async #followText(step: string): Promise<void> {
     const blocks = await readCommands(this.#page, step);
     const cues = this.#cues.filter(({ cue }) => cue.step === step);
-    // The reader edits a file where the text first shows it.
-    const editAt = cues.find((each) => this.#filesOf([each]).length > 0)?.cue.moment ?? 0;
+    // Unless the text says otherwise, the reader edits a file where it is first shown.
+    const editing =
+      cues.findLast(({ cue }) => 'beforeEdit' in cue.attributes) ??
+      cues.find((each) => this.#filesOf([each]).length > 0);
+    const editAt = editing?.cue.moment ?? 0;
     const moments: Moment[] = [];
     this.recording[step] = moments;
     for (const [at, runs] of [[], ...blocks].entries()) {
       const here = cues.filter(({ cue }) => cue.moment === at && wantsExample(cue));
       await this.#terminals.beginMoment();
       for (const run of runs) await this.#terminals.run(run, blocks.slice(at).flat());
+      const { waitS } = cues.find(({ cue }) => cue.moment === at)?.cue.attributes ?? {};
+      await pause(1_000 * Number(waitS ?? 0));
       const moment = await this.#takeFiles(here);
       moments.push(moment);
       if (at === editAt)

@@ -6,6 +6,7 @@ import { readLab } from '../../../site/content/read-lab.ts';
 import { type Cue, cuesOf, paneOf, wantsExample } from '../../../site/content/recording/cues.ts';
 import {
   formatRecording,
+  isRecorded,
   readInputs,
   recordingPath,
 } from '../../../site/content/recording/read-recording.ts';
@@ -46,6 +47,8 @@ export async function recordLesson(
   const recorder = new LessonRecorder(page, lab, texts);
   try {
     await page.goto(`${url}?runtime=in-tab`);
+    // A terminal drops a tab character at its right edge.
+    await page.addStyleTag({ content: '.terminal:not(.xterm) { min-width: 1600px }' });
     await callLab(page, 'start');
     for (const id of steps.slice(0, steps.findLastIndex(isGuided) + 1))
       await recorder.recordStep(id);
@@ -56,12 +59,18 @@ export async function recordLesson(
 
   const { recording, pictures } = recorder;
   const problems = texts.flatMap((text) => chooseExamples({ ...text, lab, recording }).problems);
+  // A first recording shows its author what was printed in place of a mark.
+  if (problems.length === 0 || !isRecorded(source))
+    store(source, formatRecording(recording, inputs), pictures);
   if (problems.length > 0) throw new Error([...new Set(problems)].join('\n'));
+}
+
+function store(source: LessonSource, yaml: string, pictures: LessonRecorder['pictures']): void {
   const path = recordingPath(source);
   rmSync(dirname(path), { recursive: true, force: true });
   mkdirSync(dirname(path));
   for (const [name, bytes] of pictures) writeFileSync(join(dirname(path), name), bytes);
-  writeFileSync(path, formatRecording(recording, inputs));
+  writeFileSync(path, yaml);
 }
 
 /** Whether the lesson's page shows a figure that other work on the computer would distort. */
@@ -80,8 +89,8 @@ function readTexts({ root, texts }: LessonSource): readonly LessonText[] {
 }
 
 function showsMeasurement(cue: Cue): boolean {
-  return (
-    paneOf(cue) === 'performance' ||
-    (wantsExample(cue) && isMeasurement(cue.attributes['run'] ?? ''))
-  );
+  const { run = '' } = cue.attributes;
+  // Such a test only supplies traffic, for example during a failure.
+  const isLightLoad = /--throughput (\d{1,3}|1000) /.test(run);
+  return paneOf(cue) === 'performance' || (wantsExample(cue) && isMeasurement(run) && !isLightLoad);
 }
