@@ -87,7 +87,10 @@ steps:
       arrived:
         code: orderArrives
     solution:
-      - sed -i 's/--topic .*/--topic lunch/' ~/order.sh
+      - edit: ~/order.sh
+        changes:
+          - replace: --topic lnuch
+            with: --topic lunch
       - bash ~/order.sh
     ways:
       right:

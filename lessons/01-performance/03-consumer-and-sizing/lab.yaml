@@ -57,7 +57,10 @@ steps:
       ordered:
         code: usersInOrder
     solution:
-      - sed -i 's/echo "[^:]*:/echo "$user:/' ~/clicks.sh
+      - edit: ~/clicks.sh
+        changes:
+          - replace: 'echo "$country:'
+            with: 'echo "$user:'
       - bash ~/clicks.sh
     undo:
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic clicks

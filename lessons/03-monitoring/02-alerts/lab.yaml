@@ -101,8 +101,11 @@ steps:
         machine: worker3
         onlyOnCheck: true
     solution:
-      - run: sed -i 's/ --max-messages [0-9]*//' ~/shipping.sh
+      - edit: ~/shipping.sh
         machine: worker3
+        changes:
+          - replace: --from-beginning --max-messages 50
+            with: --from-beginning
       - run: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic parcels --group shipping --from-beginning >> ~/shipped.txt 2>&1 &
         machine: worker3
       - run: until kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group shipping --state | grep Stable; do sleep 1; done

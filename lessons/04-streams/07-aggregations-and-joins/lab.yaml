@@ -18,8 +18,7 @@ steps:
       sum:
         contents: {topic: spending, match: '^ann\t2 orders, 80 yuan$'}
     solution:
-      - &stop pkill -f Checkout.ts; while pgrep -f '^node.*Checkout.ts' > /dev/null; do sleep 0.2; done
-      - &start {run: node ~/checkout/Checkout.ts, terminal: program, keepsRunning: true}
+      - &restart {restart: node ~/checkout/Checkout.ts, terminal: program}
       - printf 'o1,10:00:00 ann 30\no2,10:01:00 bob 20\no3,10:02:00 ann 50\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic orders --property parse.key=true --property key.separator=,
       - run: kafka-console-consumer.sh --bootstrap-server worker1:9092 --include 'spending|paid|revenue' --from-beginning --property print.key=true
         terminal: consumer
@@ -48,8 +47,7 @@ steps:
         changes:
           - replace: payments,
             with: payments.repartition(Repartitioned.numberOfPartitions(1)),
-      - *stop
-      - *start
+      - *restart
       - echo 'o4,11:00:00 bob 40' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic orders --property parse.key=true --property key.separator=,
       - echo 'o4,11:01:00' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic payments --property parse.key=true --property key.separator=,
   task:

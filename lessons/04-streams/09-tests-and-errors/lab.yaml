@@ -41,8 +41,7 @@ steps:
         contents: {topic: carts, match: '^cat\t\{"yuan":120\}$'}
       counted: {code: countsBills}
     solution:
-      - &stop pkill -f Till.ts; while pgrep -f '^node.*Till.ts' > /dev/null; do sleep 0.2; done
-      - &start {run: node ~/till/Till.ts, terminal: program, keepsRunning: true}
+      - &restart {restart: node ~/till/Till.ts, terminal: program}
       - echo 'ann={"yuan":30}' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic carts --property parse.key=true --property key.separator==
       - until kafka-get-offsets.sh --bootstrap-server worker1:9092 --topic bills | grep -v ':0$'; do sleep 1; done
       - printf '%s\n' 'bob={yuan:5' 'cat={"yuan":120}' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic carts --property parse.key=true --property key.separator==
@@ -68,8 +67,7 @@ steps:
             with: |-
               ['30 yuan']),
                 'a broken cart': () => assert.deepEqual(billsFor('{yuan', '{"yuan":5}'), ['5 yuan']),
-      - *stop
-      - *start
+      - *restart
   task:
     show: [editor, program]
     checks:

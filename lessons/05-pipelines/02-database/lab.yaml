@@ -29,7 +29,10 @@ steps:
       running: {code: relaysOutbox, withinMs: 10000}
       sent: {code: hasTestEvent, withinMs: 10000}
     solution:
-      - "sed -i 's/\"mode\": \".*\"/\"mode\": \"incrementing\"/' ~/shop/outbox.json"
+      - edit: ~/shop/outbox.json
+        changes:
+          - replace: '"mode": ""'
+            with: '"mode": "incrementing"'
       - "curl -sf -o /dev/null -X PUT -H 'Content-Type: application/json' -d @$HOME/shop/outbox.json localhost:8083/connectors/outbox/config"
       - sqlite3 ~/shop/shop.db "INSERT INTO outbox (order_id, event) VALUES ('test', 'hello')"
   task:
@@ -93,7 +96,14 @@ steps:
     checks:
       deleted: {code: logsDeletion, withinMs: 10000}
     solution:
-      - sed -i "s/^-- Add log_delete.*/CREATE TRIGGER log_delete AFTER DELETE ON stock BEGIN\n  INSERT INTO stock_log (item, op, before, after)\n  VALUES (old.item, 'delete', old.count, NULL);\nEND;/" ~/shop/triggers.sql
+      - edit: ~/shop/triggers.sql
+        changes:
+          - replace: -- Add log_delete here. Its op is 'delete'.
+            with: |-
+              CREATE TRIGGER log_delete AFTER DELETE ON stock BEGIN
+                INSERT INTO stock_log (item, op, before, after)
+                VALUES (old.item, 'delete', old.count, NULL);
+              END;
       - sqlite3 ~/shop/shop.db < ~/shop/triggers.sql
       - "curl -sf -o /dev/null -X PUT -H 'Content-Type: application/json' -d @$HOME/shop/stock_log.json localhost:8083/connectors/stock_log/config"
       - sqlite3 ~/shop/shop.db "REPLACE INTO stock (item, count) VALUES ('oil', 3); UPDATE stock SET count = 1 WHERE item = 'oil'; DELETE FROM stock WHERE item = 'oil'"

@@ -23,7 +23,11 @@ steps:
     checks:
       copied: {code: ordersAreMirrored, withinMs: 15000}
     solution:
-      - {machine: backup, run: "sed -i 's/^primary->backup.enabled.*/primary->backup.enabled = true/' ~/mm2.properties"}
+      - edit: ~/mm2.properties
+        machine: backup
+        changes:
+          - replace: primary->backup.enabled = false
+            with: primary->backup.enabled = true
       - &stop
         machine: backup
         run: for pid in $(jps | grep MirrorMaker | cut -d' ' -f1); do kill $pid; done; while jps | grep -q MirrorMaker; do sleep 0.2; done
@@ -33,7 +37,11 @@ steps:
     checks:
       synced: {code: billingIsSynced, withinMs: 15000}
     solution:
-      - {machine: backup, run: "sed -i 's/^primary->backup.sync.group.offsets.enabled.*/primary->backup.sync.group.offsets.enabled = true/' ~/mm2.properties"}
+      - edit: ~/mm2.properties
+        machine: backup
+        changes:
+          - replace: primary->backup.sync.group.offsets.enabled = false
+            with: primary->backup.sync.group.offsets.enabled = true
       - *stop
       - *start
   disaster:
