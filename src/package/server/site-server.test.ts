@@ -11,9 +11,10 @@ import { createSiteServer } from './site-server.ts';
 /** Returns the origin of a class's server whose class has not opened yet. */
 async function listen(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'site-'));
-  for (const name of ['lessons.json', 'verified-steps.json', 'page.html'])
+  for (const name of ['lessons.json', 'verified-steps.json', 'page.html', 'removed.js'])
     writeFileSync(join(folder, name), '[]');
   const server = createSiteServer({ site: readBuiltSite(folder), classServers: () => [] });
+  rmSync(join(folder, 'removed.js'));
   onTestFinished(() => {
     server.close().closeAllConnections();
     rmSync(folder, { recursive: true });
@@ -37,4 +38,12 @@ test('a page that the browser has cached gets the policy of the class', async ()
 
 test('a class’s server tells the pages to offer joining', async () => {
   expect(await (await fetch(`${await listen()}/class-server.json`)).json()).toBe(true);
+});
+
+test('the server outlives a file that a rebuild has removed, and a range that runs backwards', async () => {
+  const origin = await listen();
+  await expect(fetch(`${origin}/removed.js`).then((response) => response.text())).rejects.toThrow();
+  const read = (range) => fetch(`${origin}/page.html`, { headers: { range } });
+  expect((await read('bytes=2-1')).status).toBe(200);
+  expect(await (await read('bytes=1-')).text()).toBe(']');
 });

@@ -81,6 +81,7 @@ export function createSiteServer({
       response.writeHead(302, { location: `${site.base}/${lang}/class/` }).end();
       return;
     }
+    guardFileStream(request, response);
     if (request.headers.range === undefined) compress?.(request, response);
     // sirv sets no headers on a 304. A page cached before the class began would keep its weaker policy.
     if (request.headers['if-none-match'] !== undefined)
@@ -102,6 +103,13 @@ export function createSiteServer({
       'HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\ncontent-length: 0\r\n\r\n',
     );
   });
+}
+
+/** sirv would end the process on a range that runs backwards, or on a file that a rebuild has removed. */
+function guardFileStream({ headers }: IncomingMessage, response: ServerResponse): void {
+  const [, first, last] = /^bytes=(\d+)-(\d*)$/.exec(headers.range ?? '') ?? [];
+  if (first === undefined || (last !== '' && Number(last) < Number(first))) delete headers.range;
+  response.once('pipe', (file) => file.once('error', () => response.destroy()));
 }
 
 /** A browser gets the course's own page, which leads back to the lessons. */
