@@ -117,3 +117,10 @@ test.for(['chat bot', 'robot'])('a stored refusal of the %s is translated', (wor
   const delivery = `will retry: the ${word} refused it: 310000 sign not match`;
   expect(chinese.deliveryWords(delivery)).toBe('稍后重试：机器人拒绝了消息：310000 sign not match');
 });
+
+test('no file of texts replaces a text of another', () => {
+  const files = import.meta.glob(['./en/*.ts', '!./en/delivery.ts'], { eager: true });
+  const names = Object.values(files).flatMap(Object.values).flatMap(Object.keys);
+  expect(names.length).toBeGreaterThan(500);
+  expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([]);
+});

@@ -71,7 +71,7 @@ export const generalEn = {
   'rival-leader': 'Node {nodeId} still considers itself the leader',
   'voters-changed': 'The voters have changed',
   'broker-registered': 'Broker {nodeId} has registered',
-  'broker-fenced': 'Broker {nodeId} is fenced',
+  brokerFenced: 'Broker {nodeId} is fenced',
   'broker-unfenced': 'Broker {nodeId} is active',
   'isr-shrunk': 'Broker {nodeId} is out of sync for {partitions} partitions, for example {example}',
   'isr-grown':

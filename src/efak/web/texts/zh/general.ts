@@ -71,7 +71,7 @@ export const generalZh: typeof generalEn = {
   'rival-leader': '节点 {nodeId} 仍自认为是 leader',
   'voters-changed': 'voter 有变化',
   'broker-registered': 'broker {nodeId} 已注册',
-  'broker-fenced': 'broker {nodeId} 被隔离（fenced）',
+  brokerFenced: 'broker {nodeId} 被隔离（fenced）',
   'broker-unfenced': 'broker {nodeId} 可用',
   'isr-shrunk': 'broker {nodeId} 不再同步：{partitions} 个分区，例如 {example}',
   'isr-grown': 'broker {nodeId} 重新同步：{partitions} 个分区，例如 {example}',
