@@ -145,6 +145,10 @@ export class Classroom {
     return this.#class.views.linkToken;
   }
 
+  get isDeleted(): boolean {
+    return this.#class.state.isDeleted;
+  }
+
   get isArchived(): boolean {
     return this.#class.state.isArchived;
   }

@@ -15,8 +15,10 @@ export interface ClassAddress {
   readonly initialClassCount: number;
 }
 
-/** A token has two digits for its class. */
+/** Deleted classes do not count. */
 export const classesMax = 100;
+/** A token has up to three digits for its class. No number is used twice, so an old link never opens a new class. */
+export const classNumberMax = 999;
 
 /** Returns the class of a join code: the number at its start, or else the sum of its symbols, modulo the number of classes. */
 export function classOfCode(code: string, initialClassCount: number): number {
@@ -39,7 +41,7 @@ export function tokenFor(classNumber: number, secret: string): string {
 }
 
 export function classOfToken(token: string): number {
-  return Number(/^(\d{1,2})\./.exec(token)?.[1] ?? 0);
+  return Number(/^(\d{1,3})\./.exec(token)?.[1] ?? 0);
 }
 
 /**

@@ -123,6 +123,23 @@ test('a class that the owner adds gets a leader, and the other classes keep thei
   expect([await codeOf(0), await codeOf(1)]).toEqual(codes);
 });
 
+test('deleting one of 100 classes makes room for another, with a new number', async () => {
+  const cluster = await startTestCluster();
+  const school = new ClassroomServers(cluster, 100);
+  const { classes } = await cluster.run(school.start('a'));
+  await expect(cluster.run(classes.addClass())).rejects.toThrow('too-many-classes');
+  const owner = await cluster.run(school.enter(7, { type: 'own', token: secret, room: 7 }));
+  await cluster.run(owner.ask({ type: 'delete-class' }));
+  expect(await cluster.run(classes.addClass())).toBe(100);
+  await cluster.until(() => classes.classroom(100) !== undefined, 30_000);
+  const { joinCode: code, linkToken: token } = classes.classroom(100);
+  expect(classes.classOf({ type: 'join', code }, '')).toBe(100);
+  expect(classes.classOf({ type: 'teach', token }, '')).toBe(100);
+  await cluster.run(school.join(100, 'Ada'));
+  expect((await cluster.run(school.teach(100))).last('teaching').learners).toHaveLength(1);
+  await expect(cluster.run(classes.addClass())).rejects.toThrow('too-many-classes');
+});
+
 test('learners expire while all servers are stopped, but their class does not', async () => {
   const cluster = await startTestCluster();
   const school = new ClassroomServers(cluster, 1);

@@ -6,7 +6,12 @@ import { GroupAdmin } from '../../kafka/client/admin/group-admin.ts';
 import type { ClientPorts } from '../../kafka/client/connection/client-ports.ts';
 import { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import { Classroom } from '../classroom.ts';
-import { classesMax, classOfEntry, instructorTokenFor } from '../core/class-address.ts';
+import {
+  classesMax,
+  classNumberMax,
+  classOfEntry,
+  instructorTokenFor,
+} from '../core/class-address.ts';
 import type { ClassCluster, ClassHost, ClassOptions, Purge } from '../core/class-ports.ts';
 import type { EntryMessage } from '../messages/client-messages.ts';
 import { RejectedError } from '../messages/rejected-error.ts';
@@ -15,7 +20,7 @@ import { ClassAssignor } from './class-assignor.ts';
 import { type BrokerDisk, type EventTopic, openEventTopic } from './event-topic.ts';
 import { KafkaBlobStore } from './kafka-blob-store.ts';
 import { KafkaEventLog } from './kafka-event-log.ts';
-import { watchServers } from './server-watch.ts';
+import { instanceIdOf, watchServers } from './server-watch.ts';
 
 export interface ClassesPorts extends ClientPorts {
   /** Undefined for an outside Kafka. */
@@ -127,7 +132,9 @@ export class Classes implements ClassHost {
   addClass(): Promise<number> {
     return this.#additions.run(async () => {
       const classNumber = await openEventTopic(this.#ports, this.#options, this.classCount);
-      if (classesMax <= classNumber) throw new RejectedError('too-many-classes');
+      const deleted = [...this.#led.values()].filter(({ classroom }) => classroom.isDeleted);
+      if (classNumber - deleted.length >= classesMax || classNumber > classNumberMax)
+        throw new RejectedError('too-many-classes');
       this.#partitionCount = await openEventTopic(this.#ports, this.#options, classNumber + 1);
       if (this.#consumer === undefined) await this.#take(classNumber);
       else this.#rebalanceUntilLed(classNumber);
@@ -392,9 +399,4 @@ export class Classes implements ClassHost {
     led?.classroom.close();
     led?.log.close().catch(() => undefined);
   }
-}
-
-/** Kafka allows only these characters. */
-function instanceIdOf(url: string): string {
-  return url.replaceAll(/[^a-zA-Z0-9.-]+/g, '-');
 }

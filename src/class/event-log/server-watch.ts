@@ -44,3 +44,8 @@ export function watchServers({ network, scheduler }: ClientPorts, watched: Watch
     },
   };
 }
+
+/** Returns a server's `group.instance.id`. Kafka allows only these characters. */
+export function instanceIdOf(url: string): string {
+  return url.replaceAll(/[^a-zA-Z0-9.-]+/g, '-');
+}

@@ -22,7 +22,7 @@ const token = z.string().max(64);
 const id = z.string().min(1).max(64);
 const text = z.string().max(500);
 const name = z.string().max(200);
-const room = z.int().min(0).max(99);
+const room = z.int().min(0).max(999);
 /** The server answers with `stored` and this id when the event is durable. Browsers repeat a message until then. */
 const repeatedId = z.string().max(32).optional();
 

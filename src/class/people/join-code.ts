@@ -42,7 +42,7 @@ export function positionsIn(code: string): readonly number[] {
 }
 
 /** A code can begin with the number of its class. A Chinese keyboard types the dot as 。 */
-const classPrefix = /^\s*(\d{1,2})[.。]/;
+const classPrefix = /^\s*(\d{1,3})[.。]/;
 
 /** Returns the class that a code names. Undefined if it names none. */
 export function classNamedIn(code: string): number | undefined {

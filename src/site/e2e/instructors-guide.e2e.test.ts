@@ -67,5 +67,5 @@ test('a new instructor who does what the guide says holds a class', async () => 
   await learner.getByText('In class as Ada').waitFor();
   await learner.getByRole('link', { name: 'Your first message' }).first().click();
   const row = instructor.locator('[data-learner]').filter({ hasText: 'Ada' });
-  await row.getByText('Working').waitFor();
+  await row.getByText('No step passed yet').waitFor();
 });

@@ -117,6 +117,12 @@ test('a latecomer catches up in a live lesson, and is told how to earn its homew
   await ada.getByLabel('Your guess (ms)').fill('1,500');
   await click(ada, 'Send');
   await instructor.getByText('1500 ms').waitFor();
+  const bo = await pages.join('Bo');
+  await bo.getByLabel('Your guess (ms)').waitFor();
+  await bo.locator('#first-run [id^=guess-]').fill('2500');
+  await bo.keyboard.press('Enter');
+  await instructor.getByText('votes: 2').waitFor();
+  await bo.close();
 
   await enter(ada, 'cd /tmp');
   await enter(ada, 'pdw');

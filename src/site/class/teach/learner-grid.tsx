@@ -65,7 +65,9 @@ function LearnerRow({ learner, lesson, nowMs, hasCommands }: RowProps): VNode {
     [learner, lesson, minutes],
   );
   const title = lessons.find(({ id }) => id === learner.lesson)?.title ?? texts.atStart;
-  const stepKey = learner.lesson === lesson.id ? texts.working : title;
+  const hasBegun = lesson.steps.some(({ id }) => sourceOf(learner, `${lesson.id}#${id}`));
+  const activity = hasBegun ? texts.working : texts.noStepYet;
+  const stepKey = learner.lesson === lesson.id ? activity : title;
   const state = learner.isOnline ? stepKey : texts.offline;
   const status = need === undefined ? state : texts[need];
   const failure = learner.isOnline ? learner.failedCommand : null;

@@ -39,9 +39,13 @@ class Owning {
       onLost: () => undefined,
       onMessage: (message) => {
         if (message.type !== 'owning') return;
+        const wasShown = room in this.classes.value;
         this.classes.value = { ...this.classes.value, [room]: message.summary };
         this.follow(message.summary.classCount);
         resolve();
+        // A browser allows about 200 connections. Class 0 also takes the requests for the whole server.
+        if (room > 0 && message.summary.isDeleted && !message.summary.isPurging && !wasShown)
+          connection.close();
       },
     });
     this.#classes.push({ connection, entered });

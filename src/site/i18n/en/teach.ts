@@ -211,7 +211,6 @@ export const teachEn = {
   archived: 'Archived',
   archiveUse: 'An archived class keeps everything, but its learners cannot sign in.',
   isArchived: 'This class is archived. Its learners cannot sign in.',
-  tooManyClasses: 'A server holds at most 100 classes, including deleted ones.',
   assignmentsTab: 'Assignments',
   newAssignment: 'New assignment',
   noAssignments: 'No assignments yet. An assignment is a set of steps, with points and a due date.',

@@ -1,5 +1,8 @@
 /** The instructor's texts for a live lesson, and for deleting a class. */
 export const workshopEn = {
+  noStepYet: 'No step passed yet',
+  tooManyClasses:
+    'A server holds at most 100 classes at a time, and 1,000 in its lifetime. Delete a class that you no longer need.',
   deleteClass: 'Delete class',
   deleteClassUse:
     'This deletes the class’s learners, files, grades and cluster, and its links stop working. Only a backup can bring it back, without the topics. Learners keep the work in their own browsers.',

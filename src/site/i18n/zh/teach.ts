@@ -202,7 +202,6 @@ export const teachZh: TeachTexts = {
   archived: '已归档',
   archiveUse: '归档后数据全部保留，但学员无法登录。',
   isArchived: '本班已归档，学员无法登录。',
-  tooManyClasses: '一台服务器最多容纳 100 个班级，含已删除的班级。',
   assignmentsTab: '作业',
   newAssignment: '布置作业',
   noAssignments: '还没有作业。一份作业由若干步骤组成，可以设置分值和截止时间。',

@@ -1,4 +1,6 @@
 export const workshopZh = {
+  noStepYet: '还没通过任何步骤',
+  tooManyClasses: '一台服务器同时最多容纳 100 个班级，累计最多 1000 个。请先删除不再需要的班级。',
   deleteClass: '删除班级',
   deleteClassUse:
     '这会删除本班的学员、文件、成绩和集群，所有链接随之失效。只有备份才能恢复，且不含主题。学员浏览器里的内容不受影响。',
