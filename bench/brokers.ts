@@ -114,7 +114,7 @@ export function brokersSection(figures: BrokerFigures): string[] {
   return [
     '## One broker under a sustained load',
     '',
-    `The brokers run ${rounds} rounds, each with a new process and a warm-up. The perf tools are the unmodified ${tool} ones. A producer writes to one partition for about ${seconds} s. A consumer reads what its two producers have written, librdkafka for at most ${seconds} s. The fixed rate is ${fixedRate.toLocaleString('en')} records/s for ${Math.ceil(seconds / 2)} s, with librdkafka, acks=all and linger.ms=0. That latency counts from the time at which a record is due.`,
+    `The brokers run ${rounds} rounds, each with a new process and a warm-up. Java has Kafka’s default heap, 1 GiB. The perf tools are the unmodified ${tool} ones. A producer writes to one partition for about ${seconds} s. A consumer reads what its two producers have written, librdkafka for at most ${seconds} s. The fixed rate is ${fixedRate.toLocaleString('en')} records/s for ${Math.ceil(seconds / 2)} s, with librdkafka, acks=all and linger.ms=0. That latency counts from the time at which a record is due.`,
     '',
     ...comparisonTable(figures, measures),
     ...(limits.length === 0 ? [] : [limit, '']),

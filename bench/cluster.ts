@@ -2,7 +2,6 @@ import type { BrokerLauncher } from '../src/testing/processes/broker-process.ts'
 import { ClusterProcesses } from '../src/testing/processes/cluster-processes.ts';
 import { createTopics } from './create-topics.ts';
 import { type PerfTool, produce, recordBytes } from './perf-tools.ts';
-import { medianOf } from './tables.ts';
 import {
   type Comparison,
   comparisonTable,
@@ -11,7 +10,6 @@ import {
   type Plan,
   rate,
   takeTurns,
-  withRange,
 } from './turns.ts';
 
 const topic = 'test';
@@ -107,18 +105,17 @@ export function clustersSection(figures: ClusterFigures): string[] {
   return [
     '## Three nodes on one machine',
     '',
-    `After a warm-up of ${(warmUpRecordsPerSecond * seconds).toLocaleString('en')} records, the clusters run ${rounds} rounds. While one cluster runs, the others stay up and idle. The unmodified ${tool} producer writes for about ${seconds} s, to ${partitions} partitions with three replicas and min.insync.replicas=2. All log directories are on one disk.`,
+    `After a warm-up of ${(warmUpRecordsPerSecond * seconds).toLocaleString('en')} records, the clusters run ${rounds} rounds. While one cluster runs, the others stay up and idle. The unmodified ${tool} producer writes for about ${seconds} s, to ${partitions} partitions with three replicas and min.insync.replicas=2. All log directories are on one disk, and each JVM has a heap of 1 GiB.`,
     '',
     ...comparisonTable({ columns: usual }, measures),
-    ...(usual.length < columns.length ? [withoutOverlapLine(columns.slice(1)), ''] : []),
+    ...(usual.length < columns.length ? withoutOverlapTable(columns.slice(1)) : []),
   ];
 }
 
-function withoutOverlapLine(columns: ClusterFigures['columns']): string {
-  const [ours = [], ...theirs] = columns.map(({ turns }) =>
-    turns.flatMap((it) => it.produce ?? []),
-  );
-  const ratio = medianOf(ours) / Math.max(...theirs.map(medianOf));
-  const compared = theirs.length === 0 ? '' : `, ${ratio.toFixed(2)} times the best Kafka’s rate`;
-  return `With \`brokerlab.produce.overlap.enable=false\`, as in a lab, ours writes ${withRange(ours)} records/s${compared}.`;
+function withoutOverlapTable(columns: ClusterFigures['columns']): string[] {
+  return [
+    'Unlike Kafka, ours overlaps a connection’s Produce requests. A lab sets `brokerlab.produce.overlap.enable=false`:',
+    '',
+    ...comparisonTable({ columns }, { produce: rate('acks=all without overlap, records/s') }),
+  ];
 }

@@ -155,8 +155,8 @@ export function connectSection(figures: ConnectFigures): string[] {
     ...comparisonTable(figures, measures),
     ...(small && large
       ? [
-          '',
           `The database source copies 1,000,000 rows with a peak of ${large.toFixed(0)} MiB, which is ${(large / small).toFixed(2)} times its peak for 100,000 rows.`,
+          '',
         ]
       : []),
   ];

@@ -9,6 +9,7 @@ const headlines: readonly Headline[] = [
   ['one broker on Node', 'brokers', 'librdkafka, acks=all, records/s', 'higher'],
   ['one broker on Node, against `-Xms1G`', 'brokers', 'peak resident memory, MiB', 'lower'],
   ['three brokers on Node, overlapping requests', 'clusters', 'acks=all, records/s', 'higher'],
+  ['three brokers on Node', 'clusters', 'acks=all without overlap, records/s', 'higher'],
   ['10,000 partitions', 'manyPartitions', 'last response to CreateTopics, ms', 'lower'],
   ['Kafka Streams', 'streams', 'WordCount, lines/s', 'higher'],
   ['Kafka Connect', 'connect', 'file source, lines/s', 'higher'],
@@ -19,7 +20,7 @@ export function headlineTable(linesOf: (section: SectionName) => readonly string
   const rows = headlines.flatMap(([subject, section, title, better]) => {
     const row = linesOf(section).find((line) => line.includes(`| ${title} |`));
     const ratio = row?.split('|').at(-2)?.split(',')[0]?.trim() ?? '';
-    return /^\d+\.\d\d$/.test(ratio) ? [[subject, title, ratio, better]] : [];
+    return /^\d+\.\d\d/.test(ratio) ? [[subject, title, ratio, better]] : [];
   });
   return rows.length === 0 ? [] : table(['', 'measure', 'Brokerlab : Apache', 'better if'], rows);
 }

@@ -34,9 +34,9 @@ export function toMarkdown(results: BenchResults): string {
     '# Performance',
     '',
     ...headlineTable((name) => sectionOf(results, name, machine)),
-    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine is: ${machine.join(', ')}. Brokers and clients share it. Background load is measured before and after each section.`,
+    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine has ${machine.join(', ')}. Brokers and clients share it. Background load is measured before and after each section.`,
     '',
-    'Compared programs run alternately, in rounds. A cell such as “5 (4 to 7)” shows the median, the minimum and the maximum. Where ranges overlap, a ratio near 1 means a tie. As in Kafka’s tools, MB/s means MiB per second.',
+    'Compared programs run alternately, in rounds. A cell such as “5 (4 to 7)” shows the median, the minimum and the maximum. A ratio is inconclusive if its two ranges overlap. As in Kafka’s tools, MB/s means MiB per second.',
     '',
     ...sectionNames.flatMap((name) => sectionOf(results, name, machine)),
   ].join('\n');
@@ -80,7 +80,7 @@ function written<Figures extends object>(
   return figures === undefined || 'skipped' in figures ? [] : write(figures);
 }
 
-/** Returns a section's heading, command and figures. It says how its machine differs from the usual one. */
+/** Returns a section's heading, command and figures. It names its processor, and whatever else is unusual. */
 function sectionOf(
   results: BenchResults,
   name: SectionName,
@@ -92,13 +92,14 @@ function sectionOf(
   if (heading === undefined) return [];
   const { date, otherCores } = conditions;
   const facts = [`\`npm run bench -- ${name}\``, date];
+  facts.push(conditions.processor.replace(/\(R\)| Processor| @/g, ''));
   facts.push(...machineOf(conditions).filter((fact) => !usualMachine.includes(fact)));
   if (otherCores !== undefined) facts.push(`background load ${otherCores.toFixed(2)} cores`);
   return [heading, '', `${facts.join(', ')}.`, ...lines];
 }
 
-function machineOf({ processor, cores, memoryGib, node }: Conditions): string[] {
-  return [processor, `${cores} cores`, `${memoryGib} GiB`, `Node ${node}`];
+function machineOf({ cores, memoryGib, node }: Conditions): string[] {
+  return [`${cores} cores`, `${memoryGib} GiB`, `Node ${node}`];
 }
 
 function embeddedSection(figures: readonly EmbeddedFigures[]): string[] {

@@ -1,7 +1,7 @@
 // The report's sections on labs in a browser.
 import type { BenchResults, LabGrowth, LabStartFigures, RepeatedRuns } from './results.ts';
-import { medianOf, table } from './tables.ts';
-import { withRange } from './turns.ts';
+import { table } from './tables.ts';
+import { formatRatio, withRange } from './turns.ts';
 
 export function tabSection(results: BenchResults): string[] {
   const { tab = { skipped: 'left out' } } = results;
@@ -38,7 +38,7 @@ export function tabDiskSection(places: readonly RepeatedRuns[]): string[] {
         place,
         withRange(written.tab),
         withRange(written.node),
-        (medianOf(written.tab) / medianOf(written.node)).toFixed(2),
+        formatRatio(written.tab, written.node),
         read.tab.toFixed(0),
         (read.tab / read.node).toFixed(2),
         megabytes(grownBytes),

@@ -52,9 +52,10 @@ export function comparisonTable<Measures extends Readonly<Record<string, Measure
   const rows = Object.entries(measures).flatMap(([name, { title, best }]) => {
     const cells = columns.map(({ turns }) => turns.flatMap((turn) => turn[name] ?? []));
     if (cells.some((values) => values.length === 0)) return [];
-    const [ours = 0, ...theirs] = cells.map(medianOf);
+    const theirs = cells.slice(1).map(medianOf);
     const bestOther = best === 'highest' ? Math.max(...theirs) : Math.min(...theirs);
-    const ratio = theirs.length === 0 ? [] : [(ours / bestOther).toFixed(2)];
+    const other = cells[1 + theirs.indexOf(bestOther)] ?? [];
+    const ratio = theirs.length === 0 ? [] : [formatRatio(cells[0] ?? [], other)];
     return [[title, ...cells.map(withRange), ...ratio]];
   });
   const ratioHead = columns.length === 2 ? 'ours : theirs' : 'ours : best Kafka';
@@ -67,4 +68,12 @@ export function withRange(values: readonly number[]): string {
   const text = (value: number) => value.toLocaleString('en', { maximumSignificantDigits: 3 });
   const range = ` (${text(Math.min(...values))} to ${text(Math.max(...values))})`;
   return text(medianOf(values)) + (values.length === 1 ? '' : range);
+}
+
+/** Returns the ratio of the medians. Overlapping ranges make it inconclusive. */
+export function formatRatio(ours: readonly number[], theirs: readonly number[]): string {
+  const ratio = (medianOf(ours) / medianOf(theirs)).toFixed(2);
+  const isApart =
+    Math.min(...ours) > Math.max(...theirs) || Math.max(...ours) < Math.min(...theirs);
+  return isApart ? ratio : `${ratio} (inconclusive)`;
 }

@@ -12,8 +12,8 @@ import { BenchError } from './bench-error.ts';
 import { exec } from './lab-page.ts';
 import { parseConsumerLine } from './perf-tools.ts';
 import { portOf, type SlowLink, slowLinkTo } from './slow-link.ts';
-import { medianOf, table } from './tables.ts';
-import { withRange } from './turns.ts';
+import { table } from './tables.ts';
+import { formatRatio, withRange } from './turns.ts';
 
 interface Download {
   readonly requests: number;
@@ -162,7 +162,7 @@ export function labReturnSection(returns: readonly LabReturn[]): string[] {
     place,
     withRange(empty.promptMs),
     withRange(large.promptMs),
-    (medianOf(large.promptMs) / medianOf(empty.promptMs)).toFixed(2),
+    formatRatio(large.promptMs, empty.promptMs),
     withRange(empty.recordMs),
     withRange(large.recordMs),
   ]);

@@ -17,24 +17,25 @@ function producer(topic: string, props = '', rate = -1, payload = '--record-size
   return `kafka-producer-perf-test.sh --topic ${topic} --num-records 1000000 ${payload} --throughput ${rate} --producer-props bootstrap.servers=worker1:9092 ${props}`;
 }
 
-/** Runs producers until each has reported its nth interval of 5 s. Returns each one's MB/s in that interval. */
-async function ratesIn(
+/** Runs producers until each has reported its nth interval of 5 s. Returns each one's figure in that interval. */
+async function figuresIn(
   cluster: LimitedCluster,
   nth: number,
   producers: readonly string[],
+  unit: 'MB/sec' | 'ms max' = 'MB/sec',
 ): Promise<readonly number[]> {
   const starts = producers.map((command, index) => `${command} > ${index}.out & all="$all $!";`);
   const lines = producers.map((_, index) => `grep sent ${index}.out | sed -n ${nth}p;`).join(' ');
   const output = await cluster.exec(
     `all=; ${starts.join(' ')} sleep ${5 * nth}.5; for n in $(seq 40); do [ $({ ${lines} } | wc -l) = ${producers.length} ] && break; sleep 0.5; done; kill -9 $all; ${lines}`,
   );
-  const rates = output.match(/[\d.]+(?= MB\/sec)/g) ?? [];
-  if (rates.length !== producers.length) throw new BenchError(`no interval in:\n${output}`);
-  return rates.map(Number);
+  const figures = output.match(new RegExp(`[\\d.]+(?= ${unit})`, 'g')) ?? [];
+  if (figures.length !== producers.length) throw new BenchError(`no interval in:\n${output}`);
+  return figures.map(Number);
 }
 
-async function inInterval(...test: Parameters<typeof ratesIn>): Promise<number> {
-  return (await ratesIn(...test)).reduce((sum, rate) => sum + rate);
+async function inInterval(...test: Parameters<typeof figuresIn>): Promise<number> {
+  return (await figuresIn(...test)).reduce((sum, rate) => sum + rate);
 }
 
 function steady(props: string): Measure {
@@ -62,20 +63,14 @@ const fourLedgers: Measure = (cluster) =>
     ledgers.map((topic) => producer(topic)),
   );
 
-/** Runs the load of the lesson *Tune the broker*. Returns each producer's share of its rate, once Java has warmed up. */
+/** Runs the load of the lesson *Tune the broker*. Returns each producer's highest latency, once Java has warmed up. */
 const shopLoad: Measure = async (cluster, topic) => {
-  await cluster.exec(`kafka-topics.sh ${server} --create --topic clicks --replica-assignment 1:2`);
-  const loads: readonly (readonly [topic: string, props: string, rate: number])[] = [
-    ...ledgers.slice(1).map((ledger) => [ledger, 'linger.ms=40', 400] as const),
-    ['clicks', 'linger.ms=40', 1200],
-    [topic, `${large} linger.ms=100`, 1500],
+  const producers = [
+    ...ledgers.slice(1).map((ledger) => producer(ledger, 'linger.ms=40', 400)),
+    producer('clicks', 'linger.ms=40', 1200),
+    producer(topic, `${large} linger.ms=100`, 1500),
   ];
-  const rates = await ratesIn(
-    cluster,
-    5,
-    loads.map((load) => producer(...load)),
-  );
-  return loads.map(([, , wanted], index) => (1024 * (rates[index] ?? 0)) / wanted);
+  return [...(await figuresIn(cluster, 5, producers, 'ms max'))];
 };
 
 function createLedgers(cluster: LimitedCluster): Promise<unknown> {
@@ -229,7 +224,7 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
     delayMs: 50,
     experiments: [
       [
-        '*Tune the broker*, share of each service’s load',
+        '*Tune the broker*, highest latency (goal: 2,000), ms',
         copied,
         shopLoad,
         {
@@ -240,9 +235,16 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
               'replica.socket.receive.buffer.bytes=1048576',
             ]);
             await createLedgers(cluster);
+            await cluster.exec(`kafka-topics.sh ${server} --create --topic clicks --replica-assignment 1:2`);
             await cluster.setLimits({ network: '100mbit', flushMs: 20 });
           },
         },
+      ],
+      [
+        'the same with `flush.messages=10000`',
+        '',
+        shopLoad,
+        { prepare: (cluster) => cluster.exec(`kafka-configs.sh ${server} --alter --topic clicks --add-config flush.messages=10000`) },
       ],
     ],
   },
