@@ -29,7 +29,7 @@ const components: Readonly<Record<string, string>> = {
   Timeline: 'of caption',
   TopicDrawing: 'topic caption',
   Transcript: 'name caption',
-  WebPage: 'url alt? noExample?',
+  WebPage: 'url text? alt? noExample?',
 };
 
 const needLab = 'Command File Mark Prediction RunChart Step TopicDrawing WebPage'.split(' ');

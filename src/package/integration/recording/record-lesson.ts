@@ -41,8 +41,9 @@ export async function recordLesson(
   const steps = Object.keys(lab.steps);
 
   if (measures) await requireQuiet();
-  // Pictures need the pixels, but drawing them would slow a measurement down.
-  const browser = await open({ ...browserOptions, deviceScaleFactor: measures ? 1 : 2 });
+  // Pictures of pages need the pixels, but drawing them would slow a measurement down.
+  const isSharp = !measures && cues.some((cue) => paneOf(cue) === 'preview');
+  const browser = await open({ ...browserOptions, deviceScaleFactor: isSharp ? 2 : 1 });
   const page = await browser.newPage();
   const recorder = new LessonRecorder(page, lab, texts);
   try {

@@ -45,6 +45,10 @@ export async function recordLessons(
   );
   if (named.length === 0) throw noSuchLesson(words, own);
   const server = createSiteServer({ site }).listen(0, '127.0.0.1');
+  // Each new browser would download the whole course for offline use.
+  server.prependListener('request', (request) => {
+    if (request.url?.endsWith('/prefetch.json')) request.url = '/missing';
+  });
   await once(server, 'listening');
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const lessons = [...new Set(named.map((page) => page.id))].map((id): Lesson => {

@@ -25,14 +25,25 @@ export async function takePicture(page: Page, { pane, lang, url, text }: Subject
   const pointAt = async (root: Locator | FrameLocator) => {
     await callLab(page, 'showMark', { pane, text });
     if (text === undefined) return undefined;
-    const part = root.locator('[data-pointed-at]').first();
+    const found = root.locator('[data-pointed-at]');
+    await found.first().waitFor({ timeout: 3 * loadMs }).catch(() => {
+      throw new Error(`${url ?? pane} has no heading or row with “${text}”.`);
+    });
+    await found.evaluateAll((all) => all.map(({ style }) => style.removeProperty('outline')));
+    const part = (await found.count()) > 1 ? found.first().locator('..') : found;
     await part.evaluate((each) => {
       // Of a long table, the first rows are enough.
-      Object.assign(each.style, { outline: '', maxHeight: '240px', overflow: 'hidden' });
+      Object.assign(each.style, { maxHeight: '240px', overflow: 'hidden' });
       each.scrollIntoView({ block: 'center', behavior: 'instant' });
     });
     return part;
   };
+  if (pane === 'frames' && text !== undefined) {
+    // Fetches and heartbeats would push the request out of the picture.
+    await element.getByRole('combobox').first().selectOption(text.replace(/ .*/, ''));
+    await pause(loadMs);
+    return await capture(element.locator('.frame-list table'));
+  }
   if (url === undefined) return await capture((await pointAt(element)) ?? element);
   // The preview asks its server for this language.
   await page.evaluate(`document.documentElement.lang = ${JSON.stringify(lang)}`);
@@ -48,6 +59,8 @@ export async function takePicture(page: Page, { pane, lang, url, text }: Subject
   );
   await pause(loadMs);
   const part = await pointAt(content);
+  await widenFor(part ?? frame, frame);
+  // A wider page has wider margins.
   await widenFor(part ?? frame, frame);
   const taken = await capture(part ?? frame, part ?? content.locator('body'));
   await frame.evaluate((each) => void Object.assign(each, { popover: null, style: '' }));

@@ -19,7 +19,9 @@ export function followOutput(place: Element, output: () => string, title?: strin
     if (last === '') keepingFocusInView(() => place.prepend(shown));
     last = text;
     fillBox(shown, text);
-    shown.scrollTop = shown.scrollHeight;
+    // The start of a long warning says more than its end.
+    const newest = [...shown.querySelectorAll('span')].findLast((line) => line.textContent.trim());
+    shown.scrollTop = newest?.offsetTop ?? 0;
   }, lookEveryMs);
   return () => clearInterval(timer);
 }

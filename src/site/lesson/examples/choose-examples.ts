@@ -87,11 +87,14 @@ class ExampleChooser {
     this.#printed.push(own, ...others);
     if (cue.name !== 'Command' || !wantsExample(cue)) return;
     const watched = this.#terminalId(this.#text.lab.steps[cue.step]?.watch ?? 'consumer');
-    for (const example of [own, ...others.filter(({ otherTerminal }) => otherTerminal === watched)])
-      if (example.outputs.some(teachesSomething)) this.#show(example);
+    const result = [own, ...others.filter(({ otherTerminal }) => otherTerminal === watched)].find(
+      ({ outputs }) => outputs.some(teachesSomething),
+    );
+    if (result !== undefined) this.#show(result);
   }
 
-  #markOutput({ attributes, step, id }: Cue): string | undefined {
+  #markOutput(cue: Cue): string | undefined {
+    const { attributes, step, id } = cue;
     const { output: text, to, note, pane, terminal: name = pane } = attributes;
     const terminal = name === undefined ? this.#terminal : this.#terminalId(name);
     const isOfTerminal = (output: Output) =>
@@ -103,7 +106,8 @@ class ExampleChooser {
       .filter((each) => each.step === step || each === candidates.at(-1))
       .findLast(({ outputs }) => outputs.some(hasText));
     if (example === undefined) return undefined;
-    this.#show(example);
+    // Output that no command precedes stands at its mark, where a prediction may cover it.
+    this.#show(cue.moment === 0 ? { ...example, ...this.#place(cue), id: example.id } : example);
     if (text === undefined) return example.id;
     const ids = example.outputs
       .filter(hasText)
@@ -126,7 +130,7 @@ class ExampleChooser {
       answers: undefined,
       kind: 'file',
       path: file.slice(file.indexOf(':') + 1),
-      starts: owner.attributes['show']?.trim().split(/\s+/) ?? [],
+      shows: owner.attributes['show']?.trim().split(/\s+/) ?? [],
       lines,
       marks: [],
     });

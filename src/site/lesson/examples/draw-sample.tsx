@@ -17,6 +17,7 @@ import { LoadTable } from '../../workbench/panes/performance/load-table.tsx';
 import { timeChartsOf } from '../../workbench/panes/performance/run-charts.tsx';
 import { TopicView } from '../../workbench/panes/topic/topic-view.tsx';
 import { TopologyStages } from '../../workbench/panes/topology/topology-drawing.tsx';
+import { TopologyTables } from '../../workbench/panes/topology/topology-tables.tsx';
 import { runTableHtml } from '../run-chart-html.ts';
 import type { PaneExample } from './example.ts';
 import { staticHtml } from './static-html.ts';
@@ -45,21 +46,26 @@ export function drawSample(
     name,
     topic: name,
   });
-  return { title, html: staticHtml(viewOf(sample, title, lang)) };
+  return { title, html: staticHtml(viewOf(sample, { title, heading }, lang)) };
 }
 
 function viewOf(
   sample: Exclude<PaneSample, { kind: 'performance' }>,
-  title: string,
+  { title, heading }: { readonly title: string; readonly heading: string | undefined },
   lang: string,
 ): VNode {
   if (sample.kind === 'topic')
     return <TopicView report={sample.report} text={textsIn(lessonTexts, lang)} />;
   if (sample.kind === 'topology') {
-    const instances = sample.observations.map((observation) => ({ observation, machine: '' }));
+    const instances = sample.observations.map((observation, at) => ({
+      observation,
+      machine: `${at + 1}`,
+    }));
+    // Only the tables have headings.
+    const View = heading === undefined ? TopologyStages : TopologyTables;
     return (
       <div class="topology">
-        <TopologyStages instances={instances} text={textsIn(paneTexts, lang)} />
+        <View instances={instances} text={textsIn(paneTexts, lang)} />
       </div>
     );
   }

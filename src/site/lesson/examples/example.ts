@@ -42,8 +42,8 @@ export interface LineMark {
 export interface FileExample extends ExamplePlace, Listing {
   readonly kind: 'file';
   readonly path: string;
-  /** The lines that start with one of these are shown too. */
-  readonly starts: readonly string[];
+  /** Further lines to show: each word is their start, or a range such as `5-12`. */
+  readonly shows: readonly string[];
 }
 
 export interface PaneExample extends ExamplePlace {

@@ -117,3 +117,20 @@ test('recorded text stays text, in lines, tables and drawings', () => {
   const Cell = ({ text }) => h('b', { title: text, onClick() {} }, text, false, 0);
   expect(staticHtml(h(Cell, { text: '"<' }))).toBe('<b title="&quot;&lt;">"&lt;0</b>');
 });
+
+test('a file card shows a range of lines', () => {
+  const { examples } = choose(
+    { one: ['<File path="/a.ts" show="20-22" />'] },
+    { one: [{ files: { 'worker1:/a.ts': numbered(40) } }] },
+  );
+  expect(fileExcerpt(examples[0])).toEqual([19, 20, 21]);
+});
+
+test('a prediction covers the output of a program that the editor has started', () => {
+  const mark = 'It <Mark terminal="program" output="Crash">fails</Mark>.';
+  const { examples } = choose(
+    { one: ['<File path="/a.ts" />', '<Prediction id="slow" />', mark] },
+    { one: [{ terminals: { 'worker1-3': 'Crash' } }] },
+  );
+  expect(examples).toMatchObject([{ cue: 'one-2', answers: 'slow' }]);
+});

@@ -13,29 +13,34 @@ const charactersMax = 640;
 const shortFileLines = 16;
 
 /** Lines that only confirm what the command says. */
-const confirmation =
-  /^(Created topic \S+|Completed updating .*|Formatting .*|\S+ +100% .*|\[\d+\] \d+|Processed a total of \d+ messages|\^C|>*)$/;
+const confirmations = [
+  /^(Created topic \S+|Completed updating .*|Formatting .*|Processed a total of \d+ messages)$/,
+  /^(\S+ +100% .*|\[\d+\] \d+|\^C|>*)$/,
+  /^\S+: (Kafka \(pid \d+\) (killed|has shut down|started with \S+)|it is running already)$/,
+  /^\S+ +(no Kafka|Kafka \d+ \(\S+\))( ·.*)?$/,
+];
 
 export function isError(line: string): boolean {
   return /\b(WARN|ERROR|FATAL)\b|(Error|Exception)\b/.test(line);
 }
 
 export function teachesSomething({ lines }: Listing): boolean {
-  return lines.some((line) => !confirmation.test(line));
+  return lines.some((line) => !confirmations.some((pattern) => pattern.test(line)));
 }
 
 /** Shows short output whole. Of longer output, shows the marked lines or the first error, or else the start. */
 export function outputExcerpt({ lines, marks }: Listing): readonly Stretch[] {
   const all = [...lines.keys()];
   const marked = marks.flatMap((mark) => mark.lines);
+  const telling = all.filter((at) => !isBoilerplate(lines, at));
   const wanted =
     marked.length > 0
       ? marks.flatMap((mark) => mark.lines.slice(0, 1))
-      : [Math.max(0, lines.findIndex(isError))];
+      : [telling.find((at) => isError(lines[at] ?? '')) ?? telling[0] ?? 0];
   const heading = lines.findLastIndex((line, at) => at <= Math.min(...wanted) && isHeading(line));
   const shown = new Set(heading < 0 ? wanted : [heading, ...wanted]);
   const distance = (at: number) => Math.min(...wanted.map((each) => Math.abs(at - each - 0.25)));
-  for (const at of [...marked, ...all.toSorted((a, b) => distance(a) - distance(b))]) {
+  for (const at of [...marked, ...telling.toSorted((a, b) => distance(a) - distance(b))]) {
     const next = [...new Set([...shown, at])].map((each) => lines[each]?.replace(/ +/g, ' '));
     if (next.length > linesMax || next.join('').length > charactersMax) break;
     shown.add(at);
@@ -48,15 +53,27 @@ export function outputExcerpt({ lines, marks }: Listing): readonly Stretch[] {
   return stretchesOf(all, (at) => !folded.includes(at));
 }
 
-/** Returns the lines under discussion. If the text names none, only a short file has any. */
-export function fileExcerpt({ lines, marks, starts }: FileExample): readonly number[] {
+/** Whether a line belongs to zookeeper-shell.sh's greeting, or to the harmless error with which `--timeout-ms` ends. */
+function isBoilerplate(lines: readonly string[], at: number): boolean {
+  const timeout = lines.indexOf('org.apache.kafka.common.errors.TimeoutException');
+  const greeting = lines.findIndex((line) => line.startsWith('WatchedEvent state:SyncConnected'));
+  return at <= greeting || at === timeout || at === timeout - 1;
+}
+
+/** Returns the lines under discussion. A short file is shown whole, unless its card names lines. */
+export function fileExcerpt({ lines, marks, shows }: FileExample): readonly number[] {
   const marked = marks.flatMap((mark) => mark.lines);
   const isWanted = (line: string, at: number) =>
     marked.includes(at) ||
     (line !== '' && marked.some((each) => Math.abs(each - at) === 1)) ||
-    starts.some((start) => line.trimStart().startsWith(start));
+    shows.some((word) => isInRange(at + 1, word) || line.trimStart().startsWith(word));
   const wanted = lines.flatMap((line, at) => (isWanted(line, at) ? at : []));
-  return wanted.length === 0 && lines.length <= shortFileLines ? [...lines.keys()] : wanted;
+  return shows.length === 0 && lines.length <= shortFileLines ? [...lines.keys()] : wanted;
+}
+
+function isInRange(lineNumber: number, range: string): boolean {
+  const [, first, last] = /^(\d+)-(\d+)$/.exec(range) ?? [];
+  return lineNumber >= Number(first) && lineNumber <= Number(last);
 }
 
 /** Returns the cells of output that is one table, as Kafka's tools print it. */

@@ -3,17 +3,16 @@ import { parsePerfOutput } from '../../../course/model/perf-run.ts';
 import { formatMeasured, measureRuns, type Prediction } from '../../../course/model/prediction.ts';
 import type { Example, OutputExample } from './example.ts';
 
-/** Returns the answer if `example` is the last output that the prediction covers. Only perf tests give a figure. */
+/** Returns the answer if `example` is the last one that the prediction covers. Only perf tests give a figure. */
 export function answerIn(
-  example: OutputExample,
+  example: Example,
   examples: readonly Example[],
   { id, measure }: Prediction,
 ): { readonly figure: string | undefined } | undefined {
-  const printed = examples.filter((each) => each.kind === 'output');
-  if (example !== printed.findLast(({ answers }) => answers === id)) return undefined;
-  const runs = printed
-    .slice(0, printed.indexOf(example) + 1)
-    .flatMap(({ outputs }) => outputs)
+  if (example !== examples.findLast(({ answers }) => answers === id)) return undefined;
+  const runs = examples
+    .slice(0, examples.indexOf(example) + 1)
+    .flatMap((each) => (each.kind === 'output' ? each.outputs : []))
     .flatMap(({ lines, command }) => parsePerfOutput(lines.join('\n'), command));
   const measured = measureRuns(measure, runs);
   return { figure: measured === undefined ? undefined : formatMeasured(measured) };

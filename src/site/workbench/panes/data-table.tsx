@@ -1,5 +1,4 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { useUniqueId } from '../controls.tsx';
 
 export type Row = readonly ComponentChildren[];
 
@@ -18,13 +17,12 @@ interface TableProps {
 /** A table with a heading. Its frame takes the focus, so that the keyboard can scroll a wide table. */
 export function DataTable(props: TableProps): VNode {
   const { caption, head, rows, empty = '–', isStale = false, above, below } = props;
-  const id = useUniqueId();
   return (
     <section class={`panel-section ${props.class ?? ''}`} data-stale={isStale || undefined}>
-      <h3 id={id}>{caption}</h3>
+      <h3>{caption}</h3>
       {above}
-      <section class="table-scroll" tabIndex={0} aria-labelledby={id}>
-        <table aria-labelledby={id}>
+      <section class="table-scroll" tabIndex={0} aria-label={caption}>
+        <table aria-label={caption}>
           <Head names={head} />
           <tbody>
             {rows.map(([first, ...rest], row) => (

@@ -8,6 +8,8 @@ import { readInstances } from './topology/streams-instances.ts';
 
 /** A watcher's first reports can be incomplete. */
 const watchMs = 3_000;
+/** On a busy computer, the first report is late. */
+const roundsMax = 5;
 
 /** Returns the data that a pane draws now. Undefined if there is none, or if a page cannot draw that pane. */
 export async function samplePane(
@@ -57,7 +59,8 @@ async function lastSample(
 ): Promise<PaneSample | undefined> {
   const samples: PaneSample[] = [];
   const watching = watch((sample) => samples.push(sample));
-  await new Promise((resolve) => setTimeout(resolve, watchMs));
+  for (let round = 0; round < roundsMax && samples.length === 0; round += 1)
+    await new Promise((resolve) => setTimeout(resolve, watchMs));
   watching.dispose();
   return samples.at(-1);
 }

@@ -5,16 +5,19 @@ import { DataTable } from '../data-table.tsx';
 import type { Instance } from './streams-instances.ts';
 
 /** The tables of an application's state stores and internal topics. All instances read the same topics. */
-export function TopologyTables(props: { instances: readonly Instance[]; text: PaneTexts }): VNode {
+export function TopologyTables(props: {
+  instances: readonly Pick<Instance, 'machine' | 'observation'>[];
+  text: PaneTexts;
+}): VNode {
   const { instances, text } = props;
   const entry = [text.storeKey, text.storeValue];
   return (
     <div class="topology-tables">
       <div class="topology-stores">
-        {instances.flatMap(({ machine, path, observation }) =>
+        {instances.flatMap(({ machine, observation }) =>
           observation.stores.map(({ name, entries, hasMore }) => (
             <DataTable
-              key={`${machine} ${path} ${name}`}
+              key={`${machine} ${observation.startedAtMs} ${name}`}
               caption={fill(text.store, { name }) + (instances.length === 1 ? '' : ` · ${machine}`)}
               head={entry}
               rows={entries}
