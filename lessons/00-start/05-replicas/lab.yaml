@@ -27,6 +27,7 @@ steps:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic payments --partitions 1 --replication-factor 3
       - echo first | node ~/Sender.ts
   acks-one:
+    isSkippable: true
     show: [editor, 'replicas:payments', app]
     checks:
       lost:

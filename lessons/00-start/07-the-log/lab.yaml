@@ -18,6 +18,7 @@ steps:
     solution:
       - node ~/shop/Prices.ts
   index:
+    isSkippable: true
     show: ['segments:prices', worker1]
     checks:
       answer: {code: namesSegmentOf, with: 42}
@@ -39,6 +40,7 @@ steps:
       - kafka-configs.sh --bootstrap-server worker1:9092 --alter --topic prices --add-config cleanup.policy=compact
       - node ~/shop/Prices.ts
   batches:
+    isSkippable: true
     show: [editor, worker1]
     checks:
       batch:

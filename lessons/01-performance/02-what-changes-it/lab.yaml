@@ -11,6 +11,7 @@ predictions:
     measure: {run: recordsPerSecond, only: '--record-size 100 ', comparedWith: '--record-size 10240 '}
 steps:
   acks:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       compared: {code: compared, with: acks}
@@ -19,6 +20,7 @@ steps:
       - kafka-producer-perf-test.sh --topic acks-1 --num-records 100000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
       - kafka-producer-perf-test.sh --topic acks-all --num-records 100000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=all
   batch:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       compared: {code: compared, with: batch}
@@ -27,6 +29,7 @@ steps:
       - kafka-producer-perf-test.sh --topic batch-2048 --num-records 50000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1 batch.size=2048
       - kafka-producer-perf-test.sh --topic batch-262144 --num-records 50000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1 batch.size=262144
   linger:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       compared: {code: compared, with: linger}
@@ -35,6 +38,7 @@ steps:
       - kafka-producer-perf-test.sh --topic linger-0 --num-records 10000 --record-size 1024 --throughput 2000 --producer-props bootstrap.servers=worker1:9092 acks=1 linger.ms=0
       - kafka-producer-perf-test.sh --topic linger-50 --num-records 10000 --record-size 1024 --throughput 2000 --producer-props bootstrap.servers=worker1:9092 acks=1 linger.ms=50
   compression:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       compared: {code: compared, with: codec}
@@ -45,6 +49,7 @@ steps:
       - printf '{"order":%d,"currency":"CNY","status":"paid","items":[{"sku":"tea","quantity":1}]}\n' $(seq 1000) > ~/orders.txt
       - kafka-producer-perf-test.sh --topic orders-zstd --num-records 50000 --payload-file ~/orders.txt --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1 compression.type=zstd
   record-size:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       compared: {code: compared, with: size}
@@ -52,6 +57,7 @@ steps:
       - kafka-producer-perf-test.sh --topic size-100 --num-records 300000 --record-size 100 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
       - kafka-producer-perf-test.sh --topic size-10240 --num-records 2929 --record-size 10240 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
   order:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       compared: {code: compared, with: idem}

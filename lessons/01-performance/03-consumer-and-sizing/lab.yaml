@@ -13,6 +13,7 @@ predictions:
     measure: {run: recordsPerSecond, only: --topic wide, comparedWith: --topic load-max}
 steps:
   consume:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       committed:
@@ -20,6 +21,7 @@ steps:
     solution:
       - kafka-consumer-perf-test.sh --bootstrap-server worker1:9092 --topic test --messages 150000 --group perf
   fetch:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       committed:
@@ -40,6 +42,7 @@ steps:
       - kafka-producer-perf-test.sh --topic load-20k --num-records 60000 --record-size 1024 --throughput 20000 --producer-props bootstrap.servers=worker1:9092 acks=1
       - kafka-producer-perf-test.sh --topic load-max --num-records 100000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
   partitions:
+    isSkippable: true
     show: [performance, worker1]
     checks:
       topic:
@@ -50,6 +53,7 @@ steps:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic wide --partitions 6 --replication-factor 1
       - kafka-producer-perf-test.sh --topic wide --num-records 100000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
   skew:
+    isSkippable: true
     show: [worker1, 'topic:clicks']
     checks:
       spread:

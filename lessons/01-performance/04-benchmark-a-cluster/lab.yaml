@@ -26,6 +26,7 @@ predictions:
     measure: {run: megabytesPerSecond, only: '--topic sized '}
 steps:
   partitions:
+    isSkippable: true
     show: [performance, client]
     checks:
       one: {records: {topic: spread-1, atLeast: 10000}}
@@ -36,6 +37,7 @@ steps:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic spread-6 --partitions 6 --replication-factor 1
       - kafka-producer-perf-test.sh --topic spread-6 --num-records 45000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=all
   replicas:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: copies-3, atLeast: 10000}}
@@ -43,12 +45,14 @@ steps:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic copies-3 --partitions 6 --replication-factor 3
       - kafka-producer-perf-test.sh --topic copies-3 --num-records 15000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=all
   compression:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: orders, atLeast: 10000}}
     solution:
       - kafka-producer-perf-test.sh --topic orders --num-records 50000 --payload-file ~/orders.txt --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=all compression.type=lz4
   groups:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: groups-4, atLeast: 5000}}
@@ -65,6 +69,7 @@ steps:
       - kafka-producer-perf-test.sh --topic far --num-records 800 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=all
       - kafka-producer-perf-test.sh --topic far --num-records 4500 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=all batch.size=262144
   producers:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: shared, atLeast: 1000}}

@@ -17,6 +17,7 @@ predictions:
     measure: {run: p99Ms, only: '--topic stall '}
 steps:
   end-to-end:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: ping, atLeast: 20}}
@@ -24,6 +25,7 @@ steps:
       - kafka-e2e-latency.sh worker1:9092 ping 20 all 1024
       - kafka-e2e-latency.sh worker1:9092 ping 20 1 1024
   warm-up:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: warm, atLeast: 500}}
@@ -31,24 +33,28 @@ steps:
       - kafka-producer-perf-test.sh --topic warm --num-records 50 --record-size 1024 --throughput 200 --producer-props bootstrap.servers=worker1:9092 acks=all
       - kafka-producer-perf-test.sh --topic warm --num-records 500 --record-size 1024 --throughput 200 --producer-props bootstrap.servers=worker1:9092 acks=all
   omission:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: stall, atLeast: 400}}
     solution:
       - bash ~/with-stall.sh kafka-producer-perf-test.sh --topic stall --num-records 400 --record-size 1024 --throughput 100 --producer-props bootstrap.servers=worker1:9092 acks=all
   metrics:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: queue, atLeast: 1000}}
     solution:
       - kafka-producer-perf-test.sh --topic queue --num-records 1000 --payload-file ~/orders.txt --throughput 1000 --producer-props bootstrap.servers=worker1:9092 acks=all --print-metrics | grep -E '99th|^producer-metrics:(record-queue-time|request-latency|batch-size)-avg'
   fetch:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: ticks, atLeast: 100}}
     solution:
       - echo fetch.min.bytes=1000000 > fetch-1000000.properties; bash ~/with-ticks.sh kafka-consumer-perf-test.sh --bootstrap-server worker1:9092 --topic ticks --from-latest --messages 200 --consumer.config fetch-1000000.properties --print-metrics | grep -E ':fetch-(latency-avg|total)'
   headroom:
+    isSkippable: true
     show: [performance, client]
     checks:
       records: {records: {topic: outage, atLeast: 3000}}

@@ -53,6 +53,7 @@ steps:
         timeoutMs: 60000
       - lab start worker$(awk '/LeaderId/ {print $2}' ~/before.txt)
   commit:
+    isSkippable: true
     show: [worker1, cluster]
     checks:
       topic:

@@ -29,6 +29,7 @@ predictions:
     measure: {check: power, number: 'lost=(\d+)'}
 steps:
   controller:
+    isSkippable: true
     show: [tools, cluster]
     checks:
       later-epoch:
@@ -62,6 +63,7 @@ steps:
       - run: "kafka-producer-perf-test.sh --topic payments --num-records 60000 --record-size 512 --throughput 4000 --producer-props bootstrap.servers=worker1:9092,worker2:9092,worker3:9092 acks=all & until kafka-get-offsets.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --topic payments | grep -q 'payments:0:[1-9]'; do sleep 0.5; done; lab kill worker$(kafka-topics.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --describe --topic payments | awk '/Partition: 0/ {print $6}'); until kafka-topics.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --describe --topic payments --under-replicated-partitions | grep payments; do sleep 1; done; lab start worker1 worker2 worker3; wait %1"
         timeoutMs: 180000
   cut:
+    isSkippable: true
     show: [tools, cluster]
     checks:
       inside:
@@ -83,6 +85,7 @@ steps:
         machine: worker3
       - lab heal
   majority:
+    isSkippable: true
     show: [tools, cluster]
     checks:
       no-majority:
@@ -111,6 +114,7 @@ steps:
         timeoutMs: 120000
       - lab start worker3
   restart:
+    isSkippable: true
     show: [tools, cluster]
     checks:
       later-epoch:
@@ -133,6 +137,7 @@ steps:
       - run: until kafka-metadata-quorum.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 describe --status; do sleep 0.5; done
         timeoutMs: 90000
   power:
+    isSkippable: true
     show: [tools, cluster]
     checks:
       lost:

@@ -32,6 +32,7 @@ steps:
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092,worker2:9092,worker3:9092 --create --if-not-exists --topic inventory --partitions 3 --replication-factor 2 --config retention.ms=86400000
   shell:
+    isSkippable: true
     show: [worker1]
     checks:
       topics:

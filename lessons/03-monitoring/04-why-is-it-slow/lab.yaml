@@ -26,6 +26,7 @@ steps:
     solution:
       - systemctl start billing checkout
   disk:
+    isSkippable: true
     show: [preview, app]
     checks:
       prompt: {code: hasRecovered, with: '1', withinMs: 15000}
@@ -34,6 +35,7 @@ steps:
       - {run: incident 1, timeoutMs: 120000}
       - ssh worker2 systemctl stop backup
   follower:
+    isSkippable: true
     show: [preview, app]
     checks:
       prompt: {code: hasRecovered, with: '2', withinMs: 15000}
@@ -42,6 +44,7 @@ steps:
       - {run: incident 2, timeoutMs: 120000}
       - lab heal worker3
   quota:
+    isSkippable: true
     show: [preview, app]
     checks:
       prompt: {code: hasRecovered, with: '3', withinMs: 15000}
@@ -50,6 +53,7 @@ steps:
       - {run: incident 3, timeoutMs: 120000}
       - kafka-configs.sh --bootstrap-server worker1:9092 --alter --entity-type clients --entity-name checkout --add-config producer_byte_rate=1048576
   key:
+    isSkippable: true
     show: [preview, app]
     checks:
       prompt: {code: hasRecovered, with: '4', withinMs: 15000}

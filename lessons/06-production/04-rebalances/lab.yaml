@@ -13,6 +13,7 @@ predictions:
     measure: {check: eager, number: 'kept=([\d.]+)'}
 steps:
   eager:
+    isSkippable: true
     show: [worker1]
     checks:
       measured: {code: joined, with: eager}
@@ -29,12 +30,14 @@ steps:
             with: partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor
       - rebalance-test join
   protocol:
+    isSkippable: true
     show: [worker1]
     checks:
       measured: {code: joined, with: consumer}
     solution:
       - rebalance-test join ~/kip-848.properties
   restart:
+    isSkippable: true
     show: [worker1]
     checks:
       moved: {code: movedInRestart}

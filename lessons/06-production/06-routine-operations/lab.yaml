@@ -24,6 +24,7 @@ steps:
     solution:
       - kafka-configs.sh --bootstrap-server worker1:9092 --alter --topic debug --add-config retention.bytes=524288
   purge:
+    isSkippable: true
     show: [worker1, editor]
     checks:
       empty: {code: importsArePurged}

@@ -28,6 +28,7 @@ steps:
     solution:
       - kafka-features.sh --bootstrap-server worker1:9092 describe | tee ~/features.txt
   crash:
+    isSkippable: true
     show: ['replicas:orders', admin]
     checks:
       measured: {code: measured, with: lab kill}
@@ -38,6 +39,7 @@ steps:
       - run: under-load 'lab kill worker1; lab start worker1'; wait-for-isr
         timeoutMs: 120000
   graceful:
+    isSkippable: true
     show: ['replicas:orders', admin]
     checks:
       measured: {code: measured, with: lab stop}

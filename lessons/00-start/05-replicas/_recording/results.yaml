@@ -1,0 +1,188 @@
+# The results of a real run. Do not edit them: record the lesson again.
+checksum: 3e2b2cb35176
+inputs:
+  commands: ad050d2b6aa9
+  files: de21bb09f7b9
+  setup: 6d3ede8692f2
+  solutions: 11e4048e3981
+steps:
+  copies:
+    - {}
+    - runs:
+        - command: kafka-topics.sh --bootstrap-server worker1:9092 --create --topic payments --partitions 1 --replication-factor 3
+          terminal: app
+          output: Created topic payments.
+    - runs:
+        - command: echo first | node Sender.ts
+          terminal: app
+          output: first acknowledged
+    - runs:
+        - command: echo second | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic payments
+          terminal: app
+          output: ""
+      pictures:
+        - lang: en
+          subject: timeline
+          file: copies-3.en.webp
+          width: 832
+          height: 365
+          text: "All subjects; Writes; Reads; Rebalances; Elections; Transactions; Other requests; Heartbeats; now; Live; Solid arrows are requests, and dashed ones responses. Click one to go back in time; the cluster keeps running.; Sender.ts 1028; app; console-producer; ConsoleProducer 1029; worker1; Kafka; worker2; Kafka; worker3; Kafka; Produce acks=1; Produce offset 0; Fetch payments-0@0; Fetch payments-0@0; "
+        - lang: zh
+          subject: timeline
+          file: copies-3.zh.webp
+          width: 832
+          height: 365
+          text: "All subjects; Writes; Reads; Rebalances; Elections; Transactions; Other requests; Heartbeats; now; Live; Solid arrows are requests, and dashed ones responses. Click one to go back in time; the cluster keeps running.; Sender.ts 1028; app; console-producer; ConsoleProducer 1029; worker1; Kafka; worker2; Kafka; worker3; Kafka; Produce acks=1; Produce offset 0; Fetch payments-0@0; Fetch payments-0@0; "
+  acks-one:
+    - files:
+        app:/home/learner/Sender.ts: |-
+          import { createInterface } from 'node:readline';
+          import { Kafka, logLevel, Partitioners } from 'kafkajs';
+
+          const acks = 1;
+          const idempotent = false;
+
+          const brokers = process.env['BOOTSTRAP_SERVERS'] ??
+            'worker1:9092,worker2:9092,worker3:9092';
+          const kafka = new Kafka({
+            brokers: brokers.split(','),
+            requestTimeout: 3000,
+            logLevel: logLevel.NOTHING,
+          });
+          const producer = kafka.producer({
+            idempotent,
+            retry: { retries: 20, maxRetryTime: 1000 },
+            createPartitioner: Partitioners.DefaultPartitioner,
+          });
+          await producer.connect();
+
+          // Sends each line of its input.
+          for await (const value of createInterface({ input: process.stdin })) {
+            try {
+              await producer.send({ topic: 'payments', acks, messages: [{ value }] });
+              console.log(`${value} acknowledged`);
+            } catch (error) {
+              console.log(`${value} FAILED: ${error}`);
+            }
+          }
+          await producer.disconnect();
+    - runs:
+        - command: trial leader
+          terminal: app
+          output: |-
+            13020-before acknowledged
+            --- worker1 leads, and is cut off from the other brokers
+            13020-1 acknowledged
+            13020-2 acknowledged
+            13020-3 acknowledged
+            --- The others have chosen a new leader
+            --- The network is whole again
+            acknowledged 4, lost 3, doubled 0
+      panes:
+        replicas:payments:
+          kind: drawing
+          of: replicas
+          report:
+            partitions:
+              - partition: 0
+                leader: 2
+                isr:
+                  - 2
+                  - 3
+                  - 1
+                highWatermark: 3
+                replicas:
+                  - broker: 1
+                    machine: worker1
+                    logEndOffset: 3
+                  - broker: 2
+                    machine: worker2
+                    logEndOffset: 3
+                  - broker: 3
+                    machine: worker3
+                    logEndOffset: 3
+            partitionCount: 1
+  acks-all:
+    - {}
+    - runs:
+        - command: trial leader
+          terminal: app
+          output: |-
+            5031-before acknowledged
+            --- worker2 leads, and is cut off from the other brokers
+            --- The others have chosen a new leader
+            --- The network is whole again
+            5031-1 acknowledged
+            5031-2 acknowledged
+            5031-3 acknowledged
+            acknowledged 4, lost 0, doubled 0
+  retries:
+    - {}
+    - runs:
+        - command: trial response
+          terminal: app
+          output: |-
+            23138-before acknowledged
+            --- The responses of worker1 are lost
+            --- The network is whole again
+            23138-1 acknowledged
+            acknowledged 2, lost 0, doubled 1
+      panes:
+        topic:payments:
+          kind: topic
+          report:
+            partitions:
+              - partition: 0
+                leader: 1
+                replicas:
+                  - 1
+                  - 2
+                  - 3
+                isr:
+                  - 3
+                  - 1
+                  - 2
+                endOffset: 10
+                records:
+                  - offset: 0
+                    key: null
+                    value: first
+                  - offset: 1
+                    key: null
+                    value: second
+                  - offset: 2
+                    key: null
+                    value: 13020-before
+                  - offset: 3
+                    key: null
+                    value: 5031-before
+                  - offset: 4
+                    key: null
+                    value: 5031-1
+                  - offset: 5
+                    key: null
+                    value: 5031-2
+                  - offset: 6
+                    key: null
+                    value: 5031-3
+                  - offset: 7
+                    key: null
+                    value: 23138-before
+                  - offset: 8
+                    key: null
+                    value: 23138-1
+                  - offset: 9
+                    key: null
+                    value: 23138-1
+            groups: []
+  idempotence:
+    - {}
+    - runs:
+        - command: trial response
+          terminal: app
+          output: |-
+            19142-before acknowledged
+            --- The responses of worker1 are lost
+            19142-1 acknowledged
+            --- The network is whole again
+            acknowledged 2, lost 0, doubled 0

@@ -1,0 +1,457 @@
+# The results of a real run. Do not edit them: record the lesson again.
+checksum: ea270f1e1f2e
+inputs:
+  commands: c5b28b65e256
+  files: 8e7115f5e932
+  setup: 60e46ab3fe74
+  solutions: b0c212558bd7
+steps:
+  segments:
+    - files:
+        worker1:/home/learner/shop/Prices.ts: |-
+          import { Kafka, Partitioners } from 'kafkajs';
+
+          const kafka = new Kafka({
+            brokers: [process.env['BOOTSTRAP_SERVERS'] ?? 'worker1:9092'],
+          });
+          const producer = kafka.producer({
+            createPartitioner: Partitioners.DefaultPartitioner,
+          });
+          await producer.connect();
+
+          async function setPrice(product: string, price: string | null) {
+            await producer.send({
+              topic: 'prices',
+              messages: [{ key: product, value: price }],
+            });
+          }
+
+          // The price of salt never changes. Those of tea and rice change all the time.
+          await setPrice('salt', '2');
+          for (let day = 1; day <= 30; day += 1) {
+            await setPrice('tea', `${30 + day}`);
+            await setPrice('rice', `${60 - day}`);
+          }
+          await producer.disconnect();
+    - runs:
+        - command: node shop/Prices.ts && ls -l /tmp/kraft-combined-logs/prices-0/*.log
+          terminal: worker1
+          output: |-
+            -rw-r--r-- 1 learner learner 955 Jan  1 06:38 /tmp/kraft-combined-logs/prices-0/00000000000000000000.log
+            -rw-r--r-- 1 learner learner 955 Jan  1 06:38 /tmp/kraft-combined-logs/prices-0/00000000000000000013.log
+            -rw-r--r-- 1 learner learner 956 Jan  1 06:38 /tmp/kraft-combined-logs/prices-0/00000000000000000026.log
+            -rw-r--r-- 1 learner learner 955 Jan  1 06:38 /tmp/kraft-combined-logs/prices-0/00000000000000000039.log
+            -rw-r--r-- 1 learner learner 662 Jan  1 06:38 /tmp/kraft-combined-logs/prices-0/00000000000000000052.log
+      panes:
+        segments:prices:
+          kind: drawing
+          of: segments
+          report:
+            partitions:
+              - partition: 0
+                logStartOffset: 0
+                segmentCount: 5
+                segments:
+                  - baseOffset: 0
+                    endOffset: 13
+                    records:
+                      - offset: 0
+                        key: salt
+                        value: "2"
+                        isReplaced: false
+                      - offset: 1
+                        key: tea
+                        value: "31"
+                        isReplaced: true
+                      - offset: 2
+                        key: rice
+                        value: "59"
+                        isReplaced: true
+                      - offset: 3
+                        key: tea
+                        value: "32"
+                        isReplaced: true
+                      - offset: 4
+                        key: rice
+                        value: "58"
+                        isReplaced: true
+                      - offset: 5
+                        key: tea
+                        value: "33"
+                        isReplaced: true
+                      - offset: 6
+                        key: rice
+                        value: "57"
+                        isReplaced: true
+                      - offset: 7
+                        key: tea
+                        value: "34"
+                        isReplaced: true
+                      - offset: 8
+                        key: rice
+                        value: "56"
+                        isReplaced: true
+                      - offset: 9
+                        key: tea
+                        value: "35"
+                        isReplaced: true
+                      - offset: 10
+                        key: rice
+                        value: "55"
+                        isReplaced: true
+                      - offset: 11
+                        key: tea
+                        value: "36"
+                        isReplaced: true
+                      - offset: 12
+                        key: rice
+                        value: "54"
+                        isReplaced: true
+                    readUpTo: 13
+                  - baseOffset: 13
+                    endOffset: 26
+                    records:
+                      - offset: 13
+                        key: tea
+                        value: "37"
+                        isReplaced: true
+                      - offset: 14
+                        key: rice
+                        value: "53"
+                        isReplaced: true
+                      - offset: 15
+                        key: tea
+                        value: "38"
+                        isReplaced: true
+                      - offset: 16
+                        key: rice
+                        value: "52"
+                        isReplaced: true
+                      - offset: 17
+                        key: tea
+                        value: "39"
+                        isReplaced: true
+                      - offset: 18
+                        key: rice
+                        value: "51"
+                        isReplaced: true
+                      - offset: 19
+                        key: tea
+                        value: "40"
+                        isReplaced: true
+                      - offset: 20
+                        key: rice
+                        value: "50"
+                        isReplaced: true
+                      - offset: 21
+                        key: tea
+                        value: "41"
+                        isReplaced: true
+                      - offset: 22
+                        key: rice
+                        value: "49"
+                        isReplaced: true
+                      - offset: 23
+                        key: tea
+                        value: "42"
+                        isReplaced: true
+                      - offset: 24
+                        key: rice
+                        value: "48"
+                        isReplaced: true
+                      - offset: 25
+                        key: tea
+                        value: "43"
+                        isReplaced: true
+                    readUpTo: 26
+                  - baseOffset: 26
+                    endOffset: 39
+                    records:
+                      - offset: 26
+                        key: rice
+                        value: "47"
+                        isReplaced: true
+                      - offset: 27
+                        key: tea
+                        value: "44"
+                        isReplaced: true
+                      - offset: 28
+                        key: rice
+                        value: "46"
+                        isReplaced: true
+                      - offset: 29
+                        key: tea
+                        value: "45"
+                        isReplaced: true
+                      - offset: 30
+                        key: rice
+                        value: "45"
+                        isReplaced: true
+                      - offset: 31
+                        key: tea
+                        value: "46"
+                        isReplaced: true
+                      - offset: 32
+                        key: rice
+                        value: "44"
+                        isReplaced: true
+                      - offset: 33
+                        key: tea
+                        value: "47"
+                        isReplaced: true
+                      - offset: 34
+                        key: rice
+                        value: "43"
+                        isReplaced: true
+                      - offset: 35
+                        key: tea
+                        value: "48"
+                        isReplaced: true
+                      - offset: 36
+                        key: rice
+                        value: "42"
+                        isReplaced: true
+                      - offset: 37
+                        key: tea
+                        value: "49"
+                        isReplaced: true
+                      - offset: 38
+                        key: rice
+                        value: "41"
+                        isReplaced: true
+                    readUpTo: 39
+                  - baseOffset: 39
+                    endOffset: 52
+                    records:
+                      - offset: 39
+                        key: tea
+                        value: "50"
+                        isReplaced: true
+                      - offset: 40
+                        key: rice
+                        value: "40"
+                        isReplaced: true
+                      - offset: 41
+                        key: tea
+                        value: "51"
+                        isReplaced: true
+                      - offset: 42
+                        key: rice
+                        value: "39"
+                        isReplaced: true
+                      - offset: 43
+                        key: tea
+                        value: "52"
+                        isReplaced: true
+                      - offset: 44
+                        key: rice
+                        value: "38"
+                        isReplaced: true
+                      - offset: 45
+                        key: tea
+                        value: "53"
+                        isReplaced: true
+                      - offset: 46
+                        key: rice
+                        value: "37"
+                        isReplaced: true
+                      - offset: 47
+                        key: tea
+                        value: "54"
+                        isReplaced: true
+                      - offset: 48
+                        key: rice
+                        value: "36"
+                        isReplaced: true
+                      - offset: 49
+                        key: tea
+                        value: "55"
+                        isReplaced: true
+                      - offset: 50
+                        key: rice
+                        value: "35"
+                        isReplaced: true
+                      - offset: 51
+                        key: tea
+                        value: "56"
+                        isReplaced: true
+                    readUpTo: 52
+                  - baseOffset: 52
+                    endOffset: 61
+                    records:
+                      - offset: 52
+                        key: rice
+                        value: "34"
+                        isReplaced: true
+                      - offset: 53
+                        key: tea
+                        value: "57"
+                        isReplaced: true
+                      - offset: 54
+                        key: rice
+                        value: "33"
+                        isReplaced: true
+                      - offset: 55
+                        key: tea
+                        value: "58"
+                        isReplaced: true
+                      - offset: 56
+                        key: rice
+                        value: "32"
+                        isReplaced: true
+                      - offset: 57
+                        key: tea
+                        value: "59"
+                        isReplaced: true
+                      - offset: 58
+                        key: rice
+                        value: "31"
+                        isReplaced: true
+                      - offset: 59
+                        key: tea
+                        value: "60"
+                        isReplaced: false
+                      - offset: 60
+                        key: rice
+                        value: "30"
+                        isReplaced: false
+                    readUpTo: 61
+            partitionCount: 1
+            policy: delete
+  index:
+    - {}
+    - runs:
+        - command: kafka-dump-log.sh --files /tmp/kraft-combined-logs/prices-0/00000000000000000000.index
+          terminal: worker1
+          output: |-
+            Dumping /tmp/kraft-combined-logs/prices-0/00000000000000000000.index
+            offset: 3 position: 220
+            offset: 6 position: 440
+            offset: 9 position: 661
+            offset: 12 position: 881
+    - runs:
+        - command: ls /tmp/kraft-combined-logs/prices-0 | grep log$
+          terminal: worker1
+          output: |-
+            00000000000000000000.log
+            00000000000000000013.log
+            00000000000000000026.log
+            00000000000000000039.log
+            00000000000000000052.log
+  retention:
+    - {}
+    - runs:
+        - command: kafka-configs.sh --bootstrap-server worker1:9092 --alter --topic prices --add-config retention.bytes=1000
+          terminal: worker1
+          output: Completed updating config for topic prices.
+    - runs:
+        - command: ls /tmp/kraft-combined-logs/prices-0 | grep log$
+          terminal: worker1
+          output: |-
+            00000000000000000039.log
+            00000000000000000052.log
+  compaction:
+    - {}
+    - runs:
+        - command: kafka-configs.sh --bootstrap-server worker1:9092 --alter --topic prices --add-config cleanup.policy=compact && node shop/Prices.ts
+          terminal: worker1
+          output: Completed updating config for topic prices.
+    - runs:
+        - command: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic prices --partition 0 --offset earliest --property print.offset=true --property print.key=true --timeout-ms 3000
+          terminal: worker1
+          output: |-
+            Offset:61       salt    2
+            Offset:115      rice    33
+            Offset:116      tea     58
+            Offset:117      rice    32
+            Offset:118      tea     59
+            Offset:119      rice    31
+            Offset:120      tea     60
+            Offset:121      rice    30
+            [2027-01-01 06:39:18,247] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.ConsoleConsumer)
+            org.apache.kafka.common.errors.TimeoutException
+            Processed a total of 8 messages
+      panes:
+        segments:prices:
+          kind: drawing
+          of: segments
+          report:
+            partitions:
+              - partition: 0
+                logStartOffset: 39
+                segmentCount: 3
+                segments:
+                  - baseOffset: 39
+                    endOffset: 104
+                    records:
+                      - offset: 61
+                        key: salt
+                        value: "2"
+                        isReplaced: false
+                    readUpTo: 104
+                  - baseOffset: 104
+                    endOffset: 117
+                    records:
+                      - offset: 115
+                        key: rice
+                        value: "33"
+                        isReplaced: true
+                      - offset: 116
+                        key: tea
+                        value: "58"
+                        isReplaced: true
+                    readUpTo: 117
+                  - baseOffset: 117
+                    endOffset: 122
+                    records:
+                      - offset: 117
+                        key: rice
+                        value: "32"
+                        isReplaced: true
+                      - offset: 118
+                        key: tea
+                        value: "59"
+                        isReplaced: true
+                      - offset: 119
+                        key: rice
+                        value: "31"
+                        isReplaced: true
+                      - offset: 120
+                        key: tea
+                        value: "60"
+                        isReplaced: false
+                      - offset: 121
+                        key: rice
+                        value: "30"
+                        isReplaced: false
+                    readUpTo: 122
+            partitionCount: 1
+            policy: compact
+  batches:
+    - files:
+        worker1:/home/learner/shop/Clicks.ts: |-
+          import { Kafka, Partitioners } from 'kafkajs';
+
+          const kafka = new Kafka({
+            brokers: [process.env['BOOTSTRAP_SERVERS'] ?? 'worker1:9092'],
+          });
+          const producer = kafka.producer({
+            createPartitioner: Partitioners.DefaultPartitioner,
+          });
+          await producer.connect();
+
+          const clicks =
+            Array.from({ length: 500 }, (_, at) => ({ value: `click ${at}` }));
+          const startedAt = Date.now();
+          for (const click of clicks)
+            await producer.send({ topic: 'clicks', messages: [click] });
+          console.log(`${clicks.length} records in ${Date.now() - startedAt} ms`);
+          await producer.disconnect();
+    - runs:
+        - command: node shop/Clicks.ts
+          terminal: worker1
+          output: 500 records in 2149 ms
+    - runs:
+        - command: node shop/Clicks.ts
+          terminal: worker1
+          output: 500 records in 147 ms

@@ -1,0 +1,193 @@
+# The results of a real run. Do not edit them: record the lesson again.
+checksum: 83421ee16beb
+inputs:
+  commands: 900b76361890
+  files: 63599250e6a3
+  setup: 947c24e297ac
+  solutions: 34ba39358a1d
+steps:
+  baseline:
+    - {}
+    - runs:
+        - command: systemctl start billing checkout
+          terminal: app
+          output: ""
+      pictures:
+        - lang: en
+          subject: http://app:8048/cluster1/brokers Time by stage
+          file: baseline-2.en.webp
+          width: 734
+          height: 159
+          text: Time by stage; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker requests/s Request queue Local Remote Throttle Response queue Send Idle; worker1:9404 1.2 0 ms 2.7 ms 18 ms 0 ms 0 ms 0 ms 100 %; worker2:9404 1.6 0 ms 1.9 ms 31 ms 0 ms 0 ms 0 ms 100 %; worker3:9404 3.4 0 ms 5.4 ms 28 ms 0 ms 0 ms 0.4 ms 98 %
+        - lang: zh
+          subject: http://app:8048/cluster1/brokers 各阶段耗时
+          file: baseline-2.zh.webp
+          width: 636
+          height: 159
+          text: 各阶段耗时; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker 次/秒 请求队列 本地 远程 限流 响应队列 发送 空闲率; worker1:9404 2.2 0 ms 5.9 ms 33 ms 0 ms 0 ms 0 ms 99 %; worker2:9404 2.2 0 ms 3.5 ms 36 ms 0 ms 0 ms 0 ms 100 %; worker3:9404 1.8 0 ms 4.2 ms 33 ms 0 ms 0 ms 0 ms 98 %
+  disk:
+    - {}
+    - runs:
+        - command: incident 1 && waiting
+          terminal: app
+          output: |-
+            Starting the incident. This takes about 15 seconds.
+            Support calls: the invoices are late. EFAK needs up to 20 s to show why.
+            35 orders wait: 35 in checkout, 0 in Kafka
+      pictures:
+        - lang: en
+          subject: http://app:8048/cluster1/brokers Time by stage
+          file: disk-3.en.webp
+          width: 734
+          height: 159
+          text: Time by stage; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker requests/s Request queue Local Remote Throttle Response queue Send Idle; worker1:9404 1 0 ms 18 ms 825 ms 0 ms 0 ms 0 ms 100 %; worker2:9404 1 0 ms 1,272 ms 87 ms 0 ms 0 ms 2.5 ms 96 %; worker3:9404 0.8 0 ms 18 ms 450 ms 0 ms 0 ms 0 ms 98 %
+        - lang: zh
+          subject: http://app:8048/cluster1/brokers 各阶段耗时
+          file: disk-3.zh.webp
+          width: 636
+          height: 159
+          text: 各阶段耗时; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker 次/秒 请求队列 本地 远程 限流 响应队列 发送 空闲率; worker1:9404 0.8 0 ms 18 ms 825 ms 0 ms 0 ms 0 ms 100 %; worker2:9404 0.8 0 ms 1,272 ms 87 ms 0 ms 0 ms 0 ms 92 %; worker3:9404 1 0 ms 5.4 ms 450 ms 0 ms 0 ms 0.3 ms 99 %
+    - runs:
+        - command: ssh worker2 systemctl list-units
+          terminal: app
+          output: |-
+            UNIT                 ACTIVE   SUB      DESCRIPTION
+            backup.service       active   running  Configured in /etc/backup.properties
+    - runs:
+        - command: ssh worker2 systemctl stop backup
+          terminal: app
+          output: ""
+  follower:
+    - {}
+    - runs:
+        - command: incident 2 && waiting
+          terminal: app
+          output: |-
+            Starting the incident. This takes about 15 seconds.
+            Support calls: the invoices are late. EFAK needs up to 20 s to show why.
+            35 orders wait: 33 in checkout, 2 in Kafka
+      pictures:
+        - lang: en
+          subject: http://app:8048/cluster1/brokers Time by stage
+          file: follower-2.en.webp
+          width: 734
+          height: 159
+          text: Time by stage; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker requests/s Request queue Local Remote Throttle Response queue Send Idle; worker1:9404 0.8 0 ms 8.4 ms 8.4 ms 0 ms 0 ms 0 ms 100 %; worker2:9404 0.4 0 ms 5.4 ms 1,166 ms 0 ms 0 ms 0 ms 100 %; worker3:9404 0.8 0 ms 5.9 ms 981 ms 0 ms 0 ms 0 ms 99 %
+        - lang: zh
+          subject: http://app:8048/cluster1/brokers 各阶段耗时
+          file: follower-2.zh.webp
+          width: 630
+          height: 159
+          text: 各阶段耗时; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker 次/秒 请求队列 本地 远程 限流 响应队列 发送 空闲率; worker1:9404 0.8 0 ms 8.4 ms 26 ms 0 ms 0 ms 0 ms 99 %; worker2:9404 0.6 0 ms 5.4 ms 1,166 ms 0 ms 0 ms 0 ms 99 %; worker3:9404 0.8 0 ms 5.9 ms 1,166 ms 0 ms 0 ms 0 ms 98 %
+    - runs:
+        - command: lab heal worker3
+          terminal: app
+          output: |-
+            app      no Kafka
+            worker1  Kafka 1010 (server.properties)
+            worker2  Kafka 1015 (server.properties)
+            worker3  Kafka 1020 (server.properties)
+  quota:
+    - {}
+    - runs:
+        - command: incident 3 && waiting
+          terminal: app
+          output: |-
+            Starting the incident. This takes about 15 seconds.
+            Support calls: the invoices are late. EFAK needs up to 20 s to show why.
+            36 orders wait: 36 in checkout, 0 in Kafka
+      pictures:
+        - lang: en
+          subject: http://app:8048/cluster1/brokers Time by stage
+          file: quota-2.en.webp
+          width: 734
+          height: 159
+          text: Time by stage; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker requests/s Request queue Local Remote Throttle Response queue Send Idle; worker1:9404 0.4 0 ms 1.2 ms 18 ms 3,298 ms 0 ms 0 ms 99 %; worker2:9404 0.4 0 ms 1 ms 22 ms 1,649 ms 0 ms 0 ms 100 %; worker3:9404 0.2 0 ms 9.1 ms 267 ms 3,298 ms 0 ms 0 ms 100 %
+        - lang: en
+          subject: http://app:8048/cluster1/security Client quotas
+          file: quota-3.en.webp
+          width: 557
+          height: 99
+          text: Client quotas; Entity producer_byte_rate consumer_byte_rate request_percentage; client-id checkout 1024 B/s – –
+        - lang: zh
+          subject: http://app:8048/cluster1/brokers 各阶段耗时
+          file: quota-2.zh.webp
+          width: 636
+          height: 159
+          text: 各阶段耗时; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker 次/秒 请求队列 本地 远程 限流 响应队列 发送 空闲率; worker1:9404 0.2 0 ms 0.9 ms 9.9 ms 4,664 ms 0 ms 0 ms 100 %; worker2:9404 0.2 0 ms 1.1 ms 7.7 ms 0 ms 0 ms 0 ms 100 %; worker3:9404 0.2 0 ms 0.8 ms 490 ms 4,277 ms 0 ms 0 ms 100 %
+        - lang: zh
+          subject: http://app:8048/cluster1/security 客户端配额
+          file: quota-3.zh.webp
+          width: 557
+          height: 99
+          text: 客户端配额; 对象 producer_byte_rate consumer_byte_rate request_percentage; client-id checkout 1024 B/s – –
+    - runs:
+        - command: kafka-configs.sh --bootstrap-server worker1:9092 --alter --entity-type clients --entity-name checkout --add-config producer_byte_rate=1048576
+          terminal: app
+          output: Completed updating config for client checkout.
+  key:
+    - {}
+    - files:
+        app:/etc/checkout.properties: |-
+          topic=orders
+          # The field of an order that becomes its key: id, customer or region.
+          key.field=region
+          bootstrap.servers=worker1:9092,worker2:9092,worker3:9092
+          client.id=checkout
+          acks=all
+      runs:
+        - command: incident 4 && waiting
+          terminal: app
+          output: |-
+            Starting the incident. This takes about 15 seconds.
+            Support calls: the invoices are late. EFAK needs up to 20 s to show why.
+            31 orders wait: 1 in checkout, 30 in Kafka
+      pictures:
+        - lang: en
+          subject: http://app:8048/cluster1/brokers Time by stage
+          file: key-3.en.webp
+          width: 734
+          height: 159
+          text: Time by stage; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker requests/s Request queue Local Remote Throttle Response queue Send Idle; worker1:9404 4.6 0 ms 0.8 ms 4.6 ms 0 ms 0 ms 0 ms 99 %; worker2:9404 0 0 ms 0 ms 0 ms 0 ms 0 ms 0 ms 100 %; worker3:9404 0.4 0 ms 2.1 ms 4.6 ms 0 ms 0 ms 0 ms 100 %
+        - lang: en
+          subject: http://app:8048/cluster1/groups/billing Partitions
+          file: key-4.en.webp
+          width: 754
+          height: 240
+          text: Partitions; Topic Partition Consumer lag Committed End Trend Written/s Read/s Consumer; orders 4 0 265 265 up to date 0 0 billing-5 /10.0.0.11; orders 0 112 460 572 growing 7.6 5 billing-1 /10.0.0.11; orders 2 0 336 336 up to date 0 0 billing-3 /10.0.0.11; orders 1 0 318 318 up to date 0 0 billing-2 /10.0.0.11; orders 3 0 291 291 up to date 0 0 billing-4 /10.0.0.11; orders 5 0 340 340 up to date 1
+        - lang: en
+          subject: http://app:8048/cluster1/topics/orders/records customer
+          file: key-5.en.webp
+          width: 462
+          height: 240
+          text: Details of record; 0; 587; 01/01/2027, 06:43:50.725; east; {"id":2138,"at":1798785830585,"customer":"c-314","region":"east","details":"terms and conditions terms and conditions terms and conditions terms and conditions terms and conditions terms and conditions terms and conditions terms and conditi…; 2 KB; Details of record; 5; 340; 01/01/2027, 06:43:50.725; abroad; {"id":2139,"at":1798785830711,"
+        - lang: zh
+          subject: http://app:8048/cluster1/brokers 各阶段耗时
+          file: key-3.zh.webp
+          width: 636
+          height: 159
+          text: 各阶段耗时; Produce; FetchConsumer; FetchFollower; p50; p95; p99; Broker 次/秒 请求队列 本地 远程 限流 响应队列 发送 空闲率; worker1:9404 4.4 0 ms 1.9 ms 7 ms 0 ms 0 ms 0 ms 99 %; worker2:9404 0 0 ms 0 ms 0 ms 0 ms 0 ms 0 ms 100 %; worker3:9404 0.4 0 ms 0.8 ms 3.8 ms 0 ms 0 ms 0 ms 100 %
+        - lang: zh
+          subject: http://app:8048/cluster1/groups/billing 分区
+          file: key-4.zh.webp
+          width: 464
+          height: 126
+          text: 热点分区 orders-0 每秒写入 6.5 条，只消费 4.9 条; 一个分区只能由一个成员消费，增加成员没有用。请检查是否大量记录使用了同一个 key。; 最早 17 分钟后，orders-0 中未读的记录就可能因 retention.bytes 被删除。
+        - lang: zh
+          subject: http://app:8048/cluster1/topics/orders/records customer
+          file: key-5.zh.webp
+          width: 462
+          height: 240
+          text: 记录详情; 0; 747; 2027/1/1 06:44:16.158; east; {"id":2305,"at":1798785856094,"customer":"c-944","region":"east","details":"terms and conditions terms and conditions terms and conditions terms and conditions terms and conditions terms and conditions terms and conditions terms and conditi…; 2 KB; 记录详情; 0; 746; 2027/1/1 06:44:16.157; east; {"id":2304,"at":1798785855965,"customer":"c-937","region":"east",
+    - runs:
+        - command: sed -i 's/^key.field=.*/key.field=customer/' /etc/checkout.properties && systemctl restart checkout
+          terminal: app
+          output: ""
+  call:
+    - {}
+    - runs:
+        - command: incident random
+          terminal: app
+          output: |-
+            Starting the incident. This takes about 15 seconds.
+            Support calls: the invoices are late. EFAK needs up to 20 s to show why.

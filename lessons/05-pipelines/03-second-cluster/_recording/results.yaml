@@ -1,0 +1,254 @@
+# The results of a real run. Do not edit them: record the lesson again.
+checksum: 874c28803d39
+inputs:
+  commands: 6f215cd7da71
+  files: cdb7e9e12b3c
+  setup: 4f204fd73f77
+  solutions: 1b04a872a1ba
+steps:
+  mirror:
+    - files:
+        backup:/home/learner/mm2.properties: |-
+          clusters = primary, backup
+          primary.bootstrap.servers = primary:9092
+          backup.bootstrap.servers = backup:9092
+
+          primary->backup.enabled = false
+          primary->backup.topics = orders
+          primary->backup.groups = billing
+          primary->backup.sync.group.offsets.enabled = false
+
+          # Shorter than the defaults, to save you time.
+          emit.checkpoints.interval.seconds = 1
+          sync.group.offsets.interval.seconds = 1
+          backup.offset.flush.interval.ms = 5000
+          emit.heartbeats.enabled = false
+
+          # Each cluster of this lab has one broker. In production, use 3.
+          replication.factor = 1
+          checkpoints.topic.replication.factor = 1
+          heartbeats.topic.replication.factor = 1
+          offset-syncs.topic.replication.factor = 1
+          offset.storage.replication.factor = 1
+          status.storage.replication.factor = 1
+          config.storage.replication.factor = 1
+    - runs:
+        - command: connect-mirror-maker.sh ~/mm2.properties
+          terminal: backup-2
+          output: |-
+            [2027-01-01 06:31:27,865] INFO Kafka MirrorMaker starting with the flows primary->backup (org.apache.kafka.connect.mirror.MirrorMaker)
+            [2027-01-01 06:31:28,372] INFO [primary->backup] [Worker clientId=connect-primary->backup, groupId=primary-mm2] Joined group at generation 1 and got assignment: [] (org.apache.kafka.connect.runtime.distributed.DistributedHerder)
+            [2027-01-01 06:31:28,434] INFO Kafka MirrorMaker started (org.apache.kafka.connect.mirror.MirrorMaker)
+            [2027-01-01 06:31:28,438] INFO [primary->backup] [Worker clientId=connect-primary->backup, groupId=primary-mm2] Joined group at generation 2 and got assignment: [connector-MirrorCheckpointConnector, connector-MirrorHeartbeatConnector, connector-MirrorSourceConnector] (org.apache.kafka.connect.runtime.distributed.DistributedHerder)
+            [2027-01-01 06:31:28,438] INFO [primary->backup] [MirrorCheckpointConnector|worker] Starting connector MirrorCheckpointConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:31:28,522] INFO [primary->backup] [MirrorHeartbeatConnector|worker] Starting connector MirrorHeartbeatConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:31:28,550] INFO [primary->backup] [MirrorSourceConnector|worker] Starting connector MirrorSourceConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:31:28,648] INFO [primary->backup] [MirrorSourceConnector|worker] Created remote topic primary.orders with 1 partitions. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:31:28,649] INFO [primary->backup] [MirrorSourceConnector|worker] Started primary->backup with 1 topic-partitions. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:31:28,669] INFO [primary->backup] [MirrorCheckpointConnector|worker] Started primary->backup with 1 consumer groups. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:31:28,693] INFO [primary->backup] [Worker clientId=connect-primary->backup, groupId=primary-mm2] Joined group at generation 3 and got assignment: [connector-MirrorCheckpointConnector, connector-MirrorHeartbeatConnector, connector-MirrorSourceConnector, task-MirrorCheckpointConnector-0, task-MirrorSourceConnector-0] (org.apache.kafka.connect.runtime.distributed.DistributedHerder)
+            [2027-01-01 06:31:28,693] INFO [primary->backup] [MirrorCheckpointConnector|task-0] Starting task MirrorCheckpointConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:31:28,696] INFO [primary->backup] [MirrorSourceConnector|task-0] Starting task MirrorSourceConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:31:28,709] INFO [primary->backup] [MirrorSourceConnector|task-0] Replicating 1 topic-partitions primary->backup: [orders-0]. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:31:28,794] INFO [primary->backup] [MirrorCheckpointConnector|task-0] Checkpointing 1 consumer groups primary->backup: [billing]. (org.apache.kafka.connect.mirror)
+    - runs:
+        - command: kafka-topics.sh --bootstrap-server backup:9092 --list
+          terminal: app
+          output: |-
+            __consumer_offsets
+            heartbeats
+            mm2-configs.primary.internal
+            mm2-offsets.primary.internal
+            mm2-status.primary.internal
+            primary.checkpoints.internal
+            primary.orders
+    - runs:
+        - command: kafka-console-consumer.sh --bootstrap-server backup:9092 --topic primary.orders --from-beginning --max-messages 2 --property print.offset=true
+          terminal: app
+          output: |-
+            Offset:0        order-1000
+            Offset:1        order-1001
+            Processed a total of 2 messages
+  translate:
+    - {}
+    - runs:
+        - command: kafka-consumer-groups.sh --bootstrap-server primary:9092 --describe --group billing
+          terminal: app
+          output: |-
+            Consumer group 'billing' has no active members.
+
+            GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG             CONSUMER-ID     HOST            CLIENT-ID
+            billing         orders          0          1250            1300            50              -               -               -
+    - runs:
+        - command: kafka-console-consumer.sh --bootstrap-server primary:9092 --topic mm2-offset-syncs.backup.internal --from-beginning --max-messages 3 --formatter org.apache.kafka.connect.mirror.formatters.OffsetSyncFormatter
+          terminal: app
+          output: |-
+            OffsetSync{topicPartition=orders-0, upstreamOffset=1000, downstreamOffset=0}
+            OffsetSync{topicPartition=orders-0, upstreamOffset=1101, downstreamOffset=101}
+            OffsetSync{topicPartition=orders-0, upstreamOffset=1202, downstreamOffset=202}
+            Processed a total of 3 messages
+    - files:
+        backup:/home/learner/mm2.properties: |-
+          clusters = primary, backup
+          primary.bootstrap.servers = primary:9092
+          backup.bootstrap.servers = backup:9092
+
+          primary->backup.enabled = true
+          primary->backup.topics = orders
+          primary->backup.groups = billing
+          primary->backup.sync.group.offsets.enabled = false
+
+          # Shorter than the defaults, to save you time.
+          emit.checkpoints.interval.seconds = 1
+          sync.group.offsets.interval.seconds = 1
+          backup.offset.flush.interval.ms = 5000
+          emit.heartbeats.enabled = false
+
+          # Each cluster of this lab has one broker. In production, use 3.
+          replication.factor = 1
+          checkpoints.topic.replication.factor = 1
+          heartbeats.topic.replication.factor = 1
+          offset-syncs.topic.replication.factor = 1
+          offset.storage.replication.factor = 1
+          status.storage.replication.factor = 1
+          config.storage.replication.factor = 1
+      runs:
+        - command: kafka-console-consumer.sh --bootstrap-server backup:9092 --topic primary.checkpoints.internal --from-beginning --max-messages 1 --formatter org.apache.kafka.connect.mirror.formatters.CheckpointFormatter
+          terminal: app
+          output: |-
+            Checkpoint{consumerGroupId=billing, topicPartition=primary.orders-0, upstreamOffset=1250, downstreamOffset=203, metadata=}
+            Processed a total of 1 messages
+    - runs:
+        - command: connect-mirror-maker.sh ~/mm2.properties
+          terminal: backup-2
+          output: |-
+            [2027-01-01 06:32:08,178] INFO Kafka MirrorMaker starting with the flows primary->backup (org.apache.kafka.connect.mirror.MirrorMaker)
+            [2027-01-01 06:32:08,655] INFO [primary->backup] [Worker clientId=connect-primary->backup, groupId=primary-mm2] Joined group at generation 5 and got assignment: [connector-MirrorCheckpointConnector, connector-MirrorHeartbeatConnector, connector-MirrorSourceConnector, task-MirrorCheckpointConnector-0, task-MirrorSourceConnector-0] (org.apache.kafka.connect.runtime.distributed.DistributedHerder)
+            [2027-01-01 06:32:08,657] INFO [primary->backup] [MirrorCheckpointConnector|worker] Starting connector MirrorCheckpointConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:08,804] INFO [primary->backup] [MirrorCheckpointConnector|task-0] Starting task MirrorCheckpointConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:08,806] INFO [primary->backup] [MirrorHeartbeatConnector|worker] Starting connector MirrorHeartbeatConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:08,818] INFO [primary->backup] [MirrorSourceConnector|worker] Starting connector MirrorSourceConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:08,831] INFO [primary->backup] [MirrorSourceConnector|task-0] Starting task MirrorSourceConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:08,869] INFO [primary->backup] [MirrorSourceConnector|task-0] Replicating 1 topic-partitions primary->backup: [orders-0]. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:32:08,966] INFO [primary->backup] [MirrorSourceConnector|worker] Started primary->backup with 1 topic-partitions. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:32:09,064] INFO [primary->backup] [MirrorCheckpointConnector|worker] Stopping connector MirrorCheckpointConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,070] INFO [primary->backup] [MirrorCheckpointConnector|worker] Started primary->backup with 0 consumer groups. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:32:09,080] INFO [primary->backup] [MirrorCheckpointConnector|worker] Starting connector MirrorCheckpointConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,142] INFO [primary->backup] [MirrorHeartbeatConnector|worker] Stopping connector MirrorHeartbeatConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,143] INFO [primary->backup] [MirrorHeartbeatConnector|worker] Starting connector MirrorHeartbeatConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,225] INFO [primary->backup] [MirrorSourceConnector|worker] Stopping connector MirrorSourceConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,227] INFO [primary->backup] [MirrorCheckpointConnector|task-0] Checkpointing 1 consumer groups primary->backup: [billing]. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:32:09,228] INFO Kafka MirrorMaker started (org.apache.kafka.connect.mirror.MirrorMaker)
+            [2027-01-01 06:32:09,232] INFO [primary->backup] [MirrorSourceConnector|worker] Starting connector MirrorSourceConnector (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,465] INFO [primary->backup] [MirrorSourceConnector|worker] Started primary->backup with 1 topic-partitions. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:32:09,541] INFO [primary->backup] [MirrorSourceConnector|task-0] Stopping task MirrorSourceConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,559] INFO [primary->backup] [MirrorSourceConnector|task-0] Starting task MirrorSourceConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,598] INFO [primary->backup] [MirrorCheckpointConnector|worker] Started primary->backup with 1 consumer groups. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:32:09,634] INFO [primary->backup] [MirrorCheckpointConnector|task-0] Stopping task MirrorCheckpointConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,645] INFO [primary->backup] [MirrorSourceConnector|task-0] Replicating 1 topic-partitions primary->backup: [orders-0]. (org.apache.kafka.connect.mirror)
+            [2027-01-01 06:32:09,665] INFO [primary->backup] [MirrorCheckpointConnector|task-0] Starting task MirrorCheckpointConnector-0 (org.apache.kafka.connect.runtime.AbstractHerder)
+            [2027-01-01 06:32:09,743] INFO [primary->backup] [MirrorCheckpointConnector|task-0] Checkpointing 1 consumer groups primary->backup: [billing]. (org.apache.kafka.connect.mirror)
+  disaster:
+    - {}
+    - runs:
+        - command: lab cut primary backup
+          terminal: app
+          output: |-
+            app      no Kafka
+            primary  Kafka 1008 (server.properties) · cut off from backup
+            backup   Kafka 1013 (server.properties) · cut off from primary
+    - runs:
+        - command: place-orders
+          terminal: app
+          output: primary has acknowledged order-1300 to order-1319.
+      panes:
+        topic:primary.orders:
+          kind: topic
+          report:
+            partitions:
+              - partition: 0
+                leader: 1
+                replicas:
+                  - 1
+                isr:
+                  - 1
+                endOffset: 300
+                records:
+                  - offset: 288
+                    key: null
+                    value: order-1288
+                  - offset: 289
+                    key: null
+                    value: order-1289
+                  - offset: 290
+                    key: null
+                    value: order-1290
+                  - offset: 291
+                    key: null
+                    value: order-1291
+                  - offset: 292
+                    key: null
+                    value: order-1292
+                  - offset: 293
+                    key: null
+                    value: order-1293
+                  - offset: 294
+                    key: null
+                    value: order-1294
+                  - offset: 295
+                    key: null
+                    value: order-1295
+                  - offset: 296
+                    key: null
+                    value: order-1296
+                  - offset: 297
+                    key: null
+                    value: order-1297
+                  - offset: 298
+                    key: null
+                    value: order-1298
+                  - offset: 299
+                    key: null
+                    value: order-1299
+            groups:
+              - groupId: billing
+                partition: 0
+                offset: 203
+    - runs:
+        - command: lab kill primary
+          terminal: app
+          output: "primary: Kafka (pid 1008) killed"
+  failover:
+    - {}
+    - runs:
+        - command: kafka-console-consumer.sh --bootstrap-server backup:9092 --topic primary.orders --group billing --timeout-ms 5000 >> ~/billed.txt
+          terminal: app
+          output: |-
+            [2027-01-01 06:33:09,709] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.ConsoleConsumer)
+            org.apache.kafka.common.errors.TimeoutException
+            Processed a total of 97 messages
+      terminals:
+        backup-2: "[2027-01-01 06:33:04,399] WARN [primary->backup] [MirrorSourceConnector|task-0] [Consumer clientId=primary->backup|MirrorSourceConnector|source-consumer] Connection to node 1 (primary:9092) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)"
+      panes:
+        group:billing:
+          kind: drawing
+          of: group
+          report:
+            state: Empty
+            memberCount: 0
+            idle: []
+            lag: 0
+            partitions:
+              - topic: primary.orders
+                partition: 0
+                committed: 300
+                endOffset: 300
+            partitionCount: 1
+    - runs:
+        - command: sort ~/billed.txt | uniq -d | wc -l
+          terminal: app
+          output: "47"
+    - runs:
+        - command: echo repeated=$(sort ~/billed.txt | uniq -d | wc -l) lost=$(($(wc -l < ~/accepted.txt) - $(sort -u ~/billed.txt | wc -l))) | tee ~/report.txt
+          terminal: app
+          output: repeated=47 lost=20

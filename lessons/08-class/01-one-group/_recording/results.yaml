@@ -1,0 +1,67 @@
+# The results of a real run. Do not edit them: record the lesson again.
+checksum: 196b41127063
+inputs:
+  commands: a3576a2b70a5
+  files: 07b33aea0bde
+  setup: a35a3fe22a12
+  solutions: 7167354a6c8d
+steps:
+  join:
+    - {}
+    - runs:
+        - command: kafka-console-consumer.sh --bootstrap-server $CLUSTER --topic class-orders --group class-kitchen --consumer-property client.id=$ME --consumer-property session.timeout.ms=10000 --property print.partition=true >> ~/orders.txt 2>&1 &
+          terminal: worker1
+          output: "[1] 1024"
+    - runs:
+        - command: kafka-consumer-groups.sh --bootstrap-server $CLUSTER --describe --group class-kitchen --members
+          terminal: worker1
+          output: |-
+            GROUP           CONSUMER-ID                                  HOST            CLIENT-ID       #PARTITIONS
+            class-kitchen   learner-3ffafef4-b60b-44d4-9078-6f49c0f0991d /10.0.0.11      learner         12
+  order:
+    - {}
+    - runs:
+        - command: 'for n in $(seq 24); do echo "$ME-$n:tea for $ME"; done | kafka-console-producer.sh --bootstrap-server $CLUSTER --topic class-orders --property parse.key=true --property key.separator=:'
+          terminal: worker1
+          output: ""
+    - runs:
+        - command: sort ~/orders.txt
+          terminal: worker1
+          output: |-
+            Partition:1     tea for learner
+            Partition:10    tea for learner
+            Partition:10    tea for learner
+            Partition:10    tea for learner
+            Partition:11    tea for learner
+            Partition:11    tea for learner
+            Partition:2     tea for learner
+            Partition:2     tea for learner
+            Partition:2     tea for learner
+            Partition:3     tea for learner
+            Partition:4     tea for learner
+            Partition:4     tea for learner
+            Partition:4     tea for learner
+            Partition:4     tea for learner
+            Partition:4     tea for learner
+            Partition:5     tea for learner
+            Partition:5     tea for learner
+            Partition:5     tea for learner
+            Partition:5     tea for learner
+            Partition:6     tea for learner
+            Partition:7     tea for learner
+            Partition:7     tea for learner
+            Partition:7     tea for learner
+            Partition:9     tea for learner
+  second:
+    - {}
+    - runs:
+        - command: kafka-console-consumer.sh --bootstrap-server $CLUSTER --topic class-orders --group class-kitchen --consumer-property client.id=$ME-2 --consumer-property session.timeout.ms=10000 --property print.partition=true >> ~/orders.txt 2>&1 &
+          terminal: worker2
+          output: "[1] 1028"
+    - runs:
+        - command: kafka-consumer-groups.sh --bootstrap-server $CLUSTER --describe --group class-kitchen --members --verbose
+          terminal: worker1
+          output: |-
+            GROUP           CONSUMER-ID                                    HOST            CLIENT-ID       #PARTITIONS     ASSIGNMENT
+            class-kitchen   learner-3ffafef4-b60b-44d4-9078-6f49c0f0991d   /10.0.0.11      learner         6               (6,7,8,9,10,11)
+            class-kitchen   learner-2-fead83d6-4d74-4953-b16c-bccc78c3584b /10.0.0.12      learner-2       6               (0,1,2,3,4,5)
