@@ -141,8 +141,9 @@ steps:
             with: .to('receipts');
       - restart: node ~/sales/Sales.ts
         terminal: program
-      # Earlier attempts have closed their windows, so these sales come in the next hour.
-      - h=$(kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic sales --from-beginning --timeout-ms 3000 2> /dev/null | awk -F ':' 'BEGIN {h = 10} h < $1 + 0 {h = $1 + 0} END {print h + 1}'); printf '%s cake\n' $h:00:01 $h:00:02 $h:00:03 $h:30:00 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
+      - |-
+        # Three cakes in an hour without earlier sales. The fourth closes their window.
+        h=$(kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic sales --from-beginning --timeout-ms 3000 2> /dev/null | awk -F ':' 'BEGIN {h = 10} h < $1 + 0 {h = $1 + 0} END {print h + 1}'); printf '%s cake\n' $h:00:01 $h:00:02 $h:00:03 $h:30:00 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
       - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic receipts --partition 0 --offset earliest --max-messages 1
     undo:
       - pkill -f Sales.ts; while pgrep -f '^node.*Sales.ts' > /dev/null; do sleep 0.2; done

@@ -77,10 +77,8 @@ export function createSiteServer({
       request.url = `/${lang}/`;
       response.setHeader('vary', 'accept-language, accept-encoding');
     }
-    if (request.url === '/class') {
-      response.writeHead(302, { location: `${site.base}/${lang}/class/` }).end();
-      return;
-    }
+    if (request.url === '/class')
+      return void response.writeHead(302, { location: `${site.base}/${lang}/class/` }).end();
     guardFileStream(request, response);
     if (request.headers.range === undefined) compress?.(request, response);
     // sirv sets no headers on a 304. A page cached before the class began would keep its weaker policy.

@@ -63,3 +63,10 @@ test('the search has a recording’s error, but not the answer to a prediction',
   expect(index).toContain('Cannot read properties of null');
   expect(index).not.toContain('1000000 records sent');
 });
+
+test('a reader who has chosen Java sees the marked lines of the Java program', async () => {
+  const { page } = await site.open(`/en/${wordCount}/?code=java`);
+  await page.locator('#run .example', { hasText: 'WordCount.java' }).waitFor();
+  await page.getByRole('link', { name: 'these six lines' }).click();
+  await page.locator('.example .is-marked:focus', { hasText: 'inputTopic' }).waitFor();
+});

@@ -6,8 +6,12 @@ import type { LessonTexts } from '../i18n/en/lesson.ts';
 const percentiles = ['p50', 'p99', 'p999'] as const;
 
 /** Returns a table of runs. Throughput also has a bar, with the same scale in all rows. */
-export function runTableHtml(runs: readonly PerfRun[], text: LessonTexts): string {
-  const labels = runLabels(runs);
+export function runTableHtml(
+  runs: readonly PerfRun[],
+  text: LessonTexts,
+  names: readonly string[] = [],
+): string {
+  const labels = names.length === runs.length ? names : runLabels(runs);
   const throughputMax = Math.max(...runs.map((run) => run.megabytesPerSecond), 1);
   const rows = runs.map((run, index) => {
     const settings = (labels[index] ?? '')

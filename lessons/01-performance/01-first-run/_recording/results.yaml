@@ -1,5 +1,5 @@
 # The results of a real run. Do not edit them: record the lesson again.
-checksum: 3a3c6df0e991
+checksum: 898284dc09d7
 inputs:
   commands: 9e68ca47641c
   files: 44136fa355b3
@@ -36,7 +36,7 @@ steps:
         - command: bin/kafka-topics.sh --bootstrap-server worker1:9092 --describe --topic test
           terminal: worker1
           output: |-
-            Topic: test     TopicId: CkrK2rwBQViwKZvPBrV-vw PartitionCount: 1       ReplicationFactor: 1    Configs: segment.bytes=1073741824
+            Topic: test     TopicId: 736sT-OSRKSQB0-oyKpbAw PartitionCount: 1       ReplicationFactor: 1    Configs: segment.bytes=1073741824
                     Topic: test     Partition: 0    Leader: 1       Replicas: 1     Isr: 1  Elr:    LastKnownElr:
   first-run:
     - {}
@@ -44,10 +44,9 @@ steps:
         - command: bin/kafka-producer-perf-test.sh --topic test --num-records 1000000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
           terminal: worker1
           output: |-
-            121696 records sent, 24339.2 records/sec (23.77 MB/sec), 1020.6 ms avg latency, 1755.0 ms max latency.
-            174000 records sent, 34800.0 records/sec (33.98 MB/sec), 902.9 ms avg latency, 1421.0 ms max latency.
-            294300 records sent, 58860.0 records/sec (57.48 MB/sec), 525.8 ms avg latency, 776.0 ms max latency.
-            1000000 records sent, 51114.291556 records/sec (49.92 MB/sec), 576.53 ms avg latency, 1755.00 ms max latency, 463 ms 50th, 1220 ms 95th, 1674 ms 99th, 1727 ms 99.9th.
+            377116 records sent, 75423.2 records/sec (73.66 MB/sec), 374.6 ms avg latency, 701.0 ms max latency.
+            444420 records sent, 88812.9 records/sec (86.73 MB/sec), 346.5 ms avg latency, 552.0 ms max latency.
+            1000000 records sent, 83493.362278 records/sec (81.54 MB/sec), 356.83 ms avg latency, 701.00 ms max latency, 342 ms 50th, 485 ms 95th, 667 ms 99th, 697 ms 99.9th.
       panes:
         performance:
           kind: performance
@@ -55,106 +54,75 @@ steps:
             - kind: producer
               command: kafka-producer-perf-test.sh --topic test --num-records 1000000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
               records: 1000000
-              recordsPerSecond: 51114.291556
-              megabytesPerSecond: 49.92
+              recordsPerSecond: 83493.362278
+              megabytesPerSecond: 81.54
               latencyMs:
-                average: 576.53
-                max: 1755
-                p50: 463
-                p95: 1220
-                p99: 1674
-                p999: 1727
+                average: 356.83
+                max: 701
+                p50: 342
+                p95: 485
+                p99: 667
+                p999: 697
               points:
                 - - 1
-                  - 6131.1
-                  - 387
-                  - 651
+                  - 35379.9
+                  - 597
+                  - 698
                 - - 2
-                  - 9180.7
-                  - 1124
-                  - 1491
+                  - 96630.1
+                  - 305
+                  - 673
                 - - 3
-                  - 31903.3
-                  - 1637
-                  - 1742
+                  - 80984.4
+                  - 384
+                  - 481
                 - - 4
-                  - 36683.9
-                  - 860
-                  - 907
+                  - 76844
+                  - 393
+                  - 487
                 - - 5
-                  - 37246.6
-                  - 838
-                  - 932
+                  - 86869.7
+                  - 340
+                  - 378
                 - - 6
-                  - 21592.8
-                  - 1037
-                  - 1266
+                  - 94020.4
+                  - 332
+                  - 443
                 - - 7
-                  - 27417
-                  - 1245
-                  - 1419
+                  - 92539.4
+                  - 309
+                  - 356
                 - - 8
-                  - 32646.8
-                  - 928
-                  - 1137
-                - - 9.1
-                  - 44966
-                  - 791
-                  - 947
-                - - 10.1
-                  - 48101
-                  - 770
-                  - 828
-                - - 11.1
-                  - 59483.1
-                  - 523
-                  - 585
-                - - 12.1
-                  - 51759
-                  - 652
-                  - 774
-                - - 13.1
-                  - 50449.4
-                  - 514
-                  - 682
-                - - 14.1
-                  - 48673.9
-                  - 633
-                  - 737
-                - - 15.1
-                  - 86143.7
-                  - 352
-                  - 644
-                - - 16.1
-                  - 92640.1
-                  - 322
-                  - 433
-                - - 17.1
-                  - 95047.6
-                  - 323
-                  - 341
-                - - 18.1
-                  - 84007
-                  - 368
-                  - 392
-                - - 19.1
-                  - 88935.6
-                  - 342
-                  - 373
-                - - 19.6
-                  - 86800.7
-                  - 352
-                  - 363
+                  - 95910.6
+                  - 346
+                  - 394
+                - - 9
+                  - 90765.1
+                  - 309
+                  - 427
+                - - 10
+                  - 70783
+                  - 435
+                  - 546
+                - - 11
+                  - 84547.3
+                  - 358
+                  - 417
+                - - 12
+                  - 95509.3
+                  - 309
+                  - 426
               diagnosis:
                 shares:
-                  clientCpu: 0.523879875542256
-                  brokerCpu: 0.28506210304087665
+                  clientCpu: 0.6487053597542738
+                  brokerCpu: 0.4486479961712782
                   replicas: 0
                   network: 0
                   quota: 0
                   disk: 0
                 loads: []
-                bufferShare: 0.9975132335686565
+                bufferShare: 0.9975675541915561
+                lateMs: 3.2093023255813953
                 limit: computer
               recordsWanted: 1000000
               process:
@@ -174,24 +142,54 @@ steps:
                   - --producer-props
                   - bootstrap.servers=worker1:9092
                   - acks=1
+              options:
+                client.id: perf-producer-client
+                bootstrap.servers: worker1:9092
+                acks: "1"
+                topic: test
+                num-records: "1000000"
+                record-size: "1024"
+                throughput: "-1"
               setup:
                 partitions: "1"
                 replicas: "1"
                 acks: "1"
+              configs:
+                broker:
+                  num.network.threads: "3"
+                  num.io.threads: "8"
+                  socket.send.buffer.bytes: "102400"
+                  socket.receive.buffer.bytes: "102400"
+                  socket.request.max.bytes: "104857600"
+                  num.partitions: "1"
+                  num.recovery.threads.per.data.dir: "1"
+                  offsets.topic.replication.factor: "1"
+                  transaction.state.log.replication.factor: "1"
+                  transaction.state.log.min.isr: "1"
+                  log.retention.hours: "168"
+                  log.segment.bytes: "1073741824"
+                  log.retention.check.interval.ms: "300000"
+                topic: {}
+              ineffective:
+                socket.send.buffer.bytes: needsLink
+                socket.receive.buffer.bytes: needsLink
+                num.io.threads: needsFlushTime
+                num.network.threads: ignored
+                num.recovery.threads.per.data.dir: ignored
               span:
-                fromMs: 1798751247798
-                toMs: 1798751267386
-              endedAtMs: 1798751267427
+                fromMs: 1798786198916
+                toMs: 1798786210910
+              endedAtMs: 1798786210954
   steady:
     - {}
     - runs:
         - command: bin/kafka-producer-perf-test.sh --topic steady --num-records 20000 --record-size 1024 --throughput 2000 --producer-props bootstrap.servers=worker1:9092 acks=1
           terminal: worker1
           output: |-
-            [2026-12-31 21:07:52,004] WARN [Producer clientId=perf-producer-client] Error while fetching metadata with correlation id 1 : {steady=UNKNOWN_TOPIC_OR_PARTITION} (org.apache.kafka.clients.NetworkClient)
-            10001 records sent, 1999.8 records/sec (1.95 MB/sec), 1.5 ms avg latency, 194.0 ms max latency.
-            9999 records sent, 1999.8 records/sec (1.95 MB/sec), 0.6 ms avg latency, 6.0 ms max latency.
-            20000 records sent, 1999.400180 records/sec (1.95 MB/sec), 1.10 ms avg latency, 194.00 ms max latency, 1 ms 50th, 2 ms 95th, 22 ms 99th, 25 ms 99.9th.
+            [2027-01-01 06:50:15,593] WARN [Producer clientId=perf-producer-client] Error while fetching metadata with correlation id 1 : {steady=UNKNOWN_TOPIC_OR_PARTITION} (org.apache.kafka.clients.NetworkClient)
+            9989 records sent, 1997.8 records/sec (1.95 MB/sec), 1.5 ms avg latency, 179.0 ms max latency.
+            10001 records sent, 1999.8 records/sec (1.95 MB/sec), 0.6 ms avg latency, 8.0 ms max latency.
+            20000 records sent, 1997.203915 records/sec (1.95 MB/sec), 1.06 ms avg latency, 179.00 ms max latency, 1 ms 50th, 2 ms 95th, 22 ms 99th, 27 ms 99.9th.
       panes:
         performance:
           kind: performance
@@ -199,106 +197,75 @@ steps:
             - kind: producer
               command: kafka-producer-perf-test.sh --topic test --num-records 1000000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=worker1:9092 acks=1
               records: 1000000
-              recordsPerSecond: 51114.291556
-              megabytesPerSecond: 49.92
+              recordsPerSecond: 83493.362278
+              megabytesPerSecond: 81.54
               latencyMs:
-                average: 576.53
-                max: 1755
-                p50: 463
-                p95: 1220
-                p99: 1674
-                p999: 1727
+                average: 356.83
+                max: 701
+                p50: 342
+                p95: 485
+                p99: 667
+                p999: 697
               points:
                 - - 1
-                  - 6131.1
-                  - 387
-                  - 651
+                  - 35379.9
+                  - 597
+                  - 698
                 - - 2
-                  - 9180.7
-                  - 1124
-                  - 1491
+                  - 96630.1
+                  - 305
+                  - 673
                 - - 3
-                  - 31903.3
-                  - 1637
-                  - 1742
+                  - 80984.4
+                  - 384
+                  - 481
                 - - 4
-                  - 36683.9
-                  - 860
-                  - 907
+                  - 76844
+                  - 393
+                  - 487
                 - - 5
-                  - 37246.6
-                  - 838
-                  - 932
+                  - 86869.7
+                  - 340
+                  - 378
                 - - 6
-                  - 21592.8
-                  - 1037
-                  - 1266
+                  - 94020.4
+                  - 332
+                  - 443
                 - - 7
-                  - 27417
-                  - 1245
-                  - 1419
+                  - 92539.4
+                  - 309
+                  - 356
                 - - 8
-                  - 32646.8
-                  - 928
-                  - 1137
-                - - 9.1
-                  - 44966
-                  - 791
-                  - 947
-                - - 10.1
-                  - 48101
-                  - 770
-                  - 828
-                - - 11.1
-                  - 59483.1
-                  - 523
-                  - 585
-                - - 12.1
-                  - 51759
-                  - 652
-                  - 774
-                - - 13.1
-                  - 50449.4
-                  - 514
-                  - 682
-                - - 14.1
-                  - 48673.9
-                  - 633
-                  - 737
-                - - 15.1
-                  - 86143.7
-                  - 352
-                  - 644
-                - - 16.1
-                  - 92640.1
-                  - 322
-                  - 433
-                - - 17.1
-                  - 95047.6
-                  - 323
-                  - 341
-                - - 18.1
-                  - 84007
-                  - 368
-                  - 392
-                - - 19.1
-                  - 88935.6
-                  - 342
-                  - 373
-                - - 19.6
-                  - 86800.7
-                  - 352
-                  - 363
+                  - 95910.6
+                  - 346
+                  - 394
+                - - 9
+                  - 90765.1
+                  - 309
+                  - 427
+                - - 10
+                  - 70783
+                  - 435
+                  - 546
+                - - 11
+                  - 84547.3
+                  - 358
+                  - 417
+                - - 12
+                  - 95509.3
+                  - 309
+                  - 426
               diagnosis:
                 shares:
-                  clientCpu: 0.523879875542256
-                  brokerCpu: 0.28506210304087665
+                  clientCpu: 0.6487053597542738
+                  brokerCpu: 0.4486479961712782
                   replicas: 0
                   network: 0
                   quota: 0
                   disk: 0
                 loads: []
-                bufferShare: 0.9975132335686565
+                bufferShare: 0.9975675541915561
+                lateMs: 3.2093023255813953
                 limit: computer
               recordsWanted: 1000000
               process:
@@ -318,71 +285,101 @@ steps:
                   - --producer-props
                   - bootstrap.servers=worker1:9092
                   - acks=1
+              options:
+                client.id: perf-producer-client
+                bootstrap.servers: worker1:9092
+                acks: "1"
+                topic: test
+                num-records: "1000000"
+                record-size: "1024"
+                throughput: "-1"
               setup:
                 partitions: "1"
                 replicas: "1"
                 acks: "1"
+              configs:
+                broker:
+                  num.network.threads: "3"
+                  num.io.threads: "8"
+                  socket.send.buffer.bytes: "102400"
+                  socket.receive.buffer.bytes: "102400"
+                  socket.request.max.bytes: "104857600"
+                  num.partitions: "1"
+                  num.recovery.threads.per.data.dir: "1"
+                  offsets.topic.replication.factor: "1"
+                  transaction.state.log.replication.factor: "1"
+                  transaction.state.log.min.isr: "1"
+                  log.retention.hours: "168"
+                  log.segment.bytes: "1073741824"
+                  log.retention.check.interval.ms: "300000"
+                topic: {}
+              ineffective:
+                socket.send.buffer.bytes: needsLink
+                socket.receive.buffer.bytes: needsLink
+                num.io.threads: needsFlushTime
+                num.network.threads: ignored
+                num.recovery.threads.per.data.dir: ignored
               span:
-                fromMs: 1798751247798
-                toMs: 1798751267386
-              endedAtMs: 1798751267427
+                fromMs: 1798786198916
+                toMs: 1798786210910
+              endedAtMs: 1798786210954
             - kind: producer
               command: kafka-producer-perf-test.sh --topic steady --num-records 20000 --record-size 1024 --throughput 2000 --producer-props bootstrap.servers=worker1:9092 acks=1
               records: 20000
-              recordsPerSecond: 1999.40018
+              recordsPerSecond: 1997.203915
               megabytesPerSecond: 1.95
               latencyMs:
-                average: 1.1
-                max: 194
+                average: 1.06
+                max: 179
                 p50: 1
                 p95: 2
                 p99: 22
-                p999: 25
+                p999: 27
               points:
                 - - 1
-                  - 1998.5
+                  - 1999.8
                   - 1
-                  - 25
+                  - 27
                 - - 2
-                  - 2000.9
+                  - 1999.3
                   - 1
                   - 2
                 - - 3
-                  - 1999.7
+                  - 2000.5
                   - 1
-                  - 2
+                  - 3
                 - - 4
-                  - 2000.2
+                  - 2001.6
                   - 1
                   - 2
                 - - 5
-                  - 1999.8
+                  - 1997.3
                   - 1
                   - 2
                 - - 6
-                  - 1999.6
+                  - 2000.8
                   - 1
-                  - 2
+                  - 7
                 - - 7
-                  - 2002
-                  - 1
-                  - 2
-                - - 8
-                  - 1997.9
+                  - 2001.1
                   - 1
                   - 3
-                - - 9
-                  - 2000
+                - - 8
+                  - 1998.4
                   - 1
+                  - 2
+                - - 9
+                  - 2009.4
+                  - 0
                   - 4
                 - - 10
-                  - 1993.8
-                  - 1
+                  - 1971.3
+                  - 0
                   - 2
               diagnosis:
                 shares:
-                  clientCpu: 0.12106381175169781
-                  brokerCpu: 0.0488972054389479
+                  clientCpu: 0.11448841022933433
+                  brokerCpu: 0.04434723722955585
                   replicas: 0
                   network: 0
                   quota: 0
@@ -407,11 +404,41 @@ steps:
                   - --producer-props
                   - bootstrap.servers=worker1:9092
                   - acks=1
+              options:
+                client.id: perf-producer-client
+                bootstrap.servers: worker1:9092
+                acks: "1"
+                topic: steady
+                num-records: "20000"
+                record-size: "1024"
+                throughput: "2000"
               setup:
                 partitions: "1"
                 replicas: "1"
                 acks: "1"
+              configs:
+                broker:
+                  num.network.threads: "3"
+                  num.io.threads: "8"
+                  socket.send.buffer.bytes: "102400"
+                  socket.receive.buffer.bytes: "102400"
+                  socket.request.max.bytes: "104857600"
+                  num.partitions: "1"
+                  num.recovery.threads.per.data.dir: "1"
+                  offsets.topic.replication.factor: "1"
+                  transaction.state.log.replication.factor: "1"
+                  transaction.state.log.min.isr: "1"
+                  log.retention.hours: "168"
+                  log.segment.bytes: "1073741824"
+                  log.retention.check.interval.ms: "300000"
+                topic: {}
+              ineffective:
+                socket.send.buffer.bytes: needsLink
+                socket.receive.buffer.bytes: needsLink
+                num.io.threads: needsFlushTime
+                num.network.threads: ignored
+                num.recovery.threads.per.data.dir: ignored
               span:
-                fromMs: 1798751271956
-                toMs: 1798751281960
-              endedAtMs: 1798751281965
+                fromMs: 1798786215536
+                toMs: 1798786225547
+              endedAtMs: 1798786225584

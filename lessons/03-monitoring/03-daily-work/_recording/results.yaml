@@ -1,5 +1,5 @@
 # The results of a real run. Do not edit them: record the lesson again.
-checksum: 6bd3c34e6803
+checksum: 9cf082024a6f
 inputs:
   commands: 88e374734d2c
   files: 4a27d2c5bd96
@@ -27,27 +27,27 @@ steps:
           file: search-0.en.webp
           width: 462
           height: 240
-          text: Details of record; 0; 5999; 01/01/2027, 06:40:28.657; c-997; {"id":117997,"customer":"c-997","item":"tea"}; 50 B; Details of record; 0; 5998; 01/01/2027, 06:40:28.657; c-994; {"id":117994,"customer":"c-994","item":"soup"}; 51 B; Details of record; 0; 5997; 01/01/2027, 06:40:28.657; c-991; {"id":117991,"customer":"c-991","item":"rice"}; 51 B; Details of record; 0; 5996; 01/01/2027, 06:40:28.657; c-
+          text: Details of record; 2; 5999; 01/01/2027, 07:23:38.778; c-999; {"id":117999,"customer":"c-999","item":"salt"}; 51 B; Details of record; 2; 5998; 01/01/2027, 07:23:38.778; c-996; {"id":117996,"customer":"c-996","item":"milk"}; 51 B; Details of record; 2; 5997; 01/01/2027, 07:23:38.778; c-993; {"id":117993,"customer":"c-993","item":"oil"}; 50 B; Details of record; 2; 5996; 01/01/2027, 07:23:38.778; c-
         - lang: zh
           subject: http://worker1:8048/cluster1/topics/orders/records customer
           file: search-0.zh.webp
           width: 462
           height: 240
-          text: 记录详情; 0; 5999; 2027/1/1 06:40:28.657; c-997; {"id":117997,"customer":"c-997","item":"tea"}; 50 B; 记录详情; 0; 5998; 2027/1/1 06:40:28.657; c-994; {"id":117994,"customer":"c-994","item":"soup"}; 51 B; 记录详情; 0; 5997; 2027/1/1 06:40:28.657; c-991; {"id":117991,"customer":"c-991","item":"rice"}; 51 B; 记录详情; 0; 5996; 2027/1/1 06:40:28.657; c-988; {"id":117988,"customer":"c-988","item":"cake"}; 51 B; 记录详情;
+          text: '记录详情; 2; 5999; 2027/1/1 07:23:38.778; c-999; {"id":117999,"customer":"c-999","item":"salt"}; 51 B; 记录详情; 2; 5998; 2027/1/1 07:23:38.778; c-996; {"id":117996,"customer":"c-996","item":"milk"}; 51 B; 记录详情; 2; 5997; 2027/1/1 07:23:38.778; c-993; {"id":117993,"customer":"c-993","item":"oil"}; 50 B; 记录详情; 2; 5996; 2027/1/1 07:23:38.778; c-990; {"id":117990,"customer":"c-990","item":"tea"}; 50 B; 记录详情; '
   topic:
     - pictures:
         - lang: en
-          subject: http://worker1:8048/cluster1/topics/refunds/settings retention.ms
+          subject: http://worker1:8048/cluster1/topics/refunds/settings How long records
           file: topic-0.en.webp
           width: 462
-          height: 240
-          text: cleanup.policy; Whether old records are deleted, or only the latest of each key remains; delete; default; Edit; compression.type; How brokers store batches; producer; default; Edit; max.message.bytes; The largest batch that a producer may send; 1,048,588 B; default; Edit; min.insync.replicas; How many replicas a write with acks=all needs; 1; default; Edit; retention.bytes; The size of each partiti
+          height: 73
+          text: "retention.ms; How long records are stored; 30 d; set for this topic; Default: 7 d; Edit"
         - lang: zh
-          subject: http://worker1:8048/cluster1/topics/refunds/settings retention.ms
+          subject: http://worker1:8048/cluster1/topics/refunds/settings 记录保留多久
           file: topic-0.zh.webp
           width: 462
-          height: 240
-          text: cleanup.policy; 删除旧记录，还是每个 key 只保留最新一条; delete; 默认值; 编辑; compression.type; broker 存储批次时使用的压缩方式; producer; 默认值; 编辑; max.message.bytes; 生产者可发送的最大批次; 1,048,588 B; 默认值; 编辑; min.insync.replicas; acks=all 的写入至少需要几个副本; 1; 默认值; 编辑; retention.bytes; 每个分区超过多大后删除旧记录; 不限; 默认值; 编辑; retention.ms; 记录保留多久; 30 天; 本主题单独设置; 默认值：7 天; 编辑; segment.bytes; 单个日志文件的大小。Kafka 只删除整个文件; 1 GiB; 默认值; 编辑
+          height: 73
+          text: retention.ms; 记录保留多久; 30 天; 本主题单独设置; 默认值：7 天; 编辑
     - runs:
         - command: kafka-configs.sh --bootstrap-server worker1:9092 --describe --topic refunds
           terminal: worker1
@@ -58,13 +58,13 @@ steps:
     - pictures:
         - lang: en
           subject: http://worker1:8048/cluster1/groups/billing Partitions
-          file: reset-0.en.webp
-          width: 733
+          file: reset-1.en.webp
+          width: 805
           height: 159
           text: Partitions; Topic Partition Consumer lag Committed End Trend Written/s Read/s Consumer; orders 0 200 5,800 6,000 no new commits 0 0 –; orders 1 200 5,800 6,000 no new commits 0 0 –; orders 2 200 5,800 6,000 no new commits 0 0 –
         - lang: zh
           subject: http://worker1:8048/cluster1/groups/billing 分区
-          file: reset-0.zh.webp
+          file: reset-1.zh.webp
           width: 574
           height: 159
           text: 分区; 主题 分区 消费积压 已提交 末尾 趋势 写入/秒 消费/秒 消费者; orders 0 200 5,800 6,000 没有新的提交 0 0 –; orders 1 200 5,800 6,000 没有新的提交 0 0 –; orders 2 200 5,800 6,000 没有新的提交 0 0 –

@@ -239,7 +239,8 @@ function Events({ snapshot: { events } }: Pick<Props, 'snapshot'>) {
       <ol class="events">
         {shown.map((event, index) => (
           <li key={`${event.atMs} ${index}`}>
-            <time>{shownTime(event.atMs)}</time> {fill(text[event.kind === 'broker-fenced' ? 'brokerFenced' : event.kind], { ...event })}
+            <time>{shownTime(event.atMs)}</time>{' '}
+            {fill(text[event.kind === 'broker-fenced' ? 'brokerFenced' : event.kind], { ...event })}
           </li>
         ))}
       </ol>

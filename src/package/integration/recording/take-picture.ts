@@ -26,11 +26,16 @@ export async function takePicture(page: Page, { pane, lang, url, text }: Subject
     await callLab(page, 'showMark', { pane, text });
     if (text === undefined) return undefined;
     const found = root.locator('[data-pointed-at]');
-    await found.first().waitFor({ timeout: 3 * loadMs }).catch(() => {
-      throw new Error(`${url ?? pane} has no heading or row with “${text}”.`);
-    });
+    await found
+      .first()
+      .waitFor({ timeout: 3 * loadMs })
+      .catch(() => {
+        throw new Error(`${url ?? pane} has no heading or row with “${text}”.`);
+      });
     await found.evaluateAll((all) => all.map(({ style }) => style.removeProperty('outline')));
-    const part = (await found.count()) > 1 ? found.first().locator('..') : found;
+    // Several rows need their list, and a table the box in which it scrolls.
+    const isInner = (await found.count()) > 1 || (await found.and(root.locator('table')).count()) > 0;
+    const part = isInner ? found.first().locator('..') : found;
     await part.evaluate((each) => {
       // Of a long table, the first rows are enough.
       Object.assign(each.style, { maxHeight: '240px', overflow: 'hidden' });

@@ -211,7 +211,7 @@ export const en = {
   guessKeep: 'Save my guess',
   guessed: 'Your guess',
   guessDistorted: 'Your computer was too busy to reach the cluster’s limit in this run.',
-  guessNext: 'Now run it. The measured result appears here.',
+  guessNext: 'Now run it to see your own result here, or read on and compare.',
   measured: 'Measured',
   guessInvalid: 'Enter a number, for example 3 or 0.5.',
   chartEmpty: 'No runs yet. This chart shows each run of {tool} in this lab.',

@@ -206,7 +206,7 @@ export const zh: LessonTexts = {
   guessKeep: '记下我的猜测',
   guessed: '你的猜测',
   guessDistorted: '这次运行时你的电脑太忙，没能达到集群的上限。',
-  guessNext: '现在运行命令，实测结果会显示在这里。',
+  guessNext: '运行之后，你的结果会显示在这里；也可以直接往下读，自己对照。',
   measured: '实测',
   guessInvalid: '请写一个数字，例如 3 或 0.5。',
   chartEmpty: '还没有运行。在这个实验里每运行一次 {tool}，这里就多一行。',

@@ -5,7 +5,6 @@ import { type Cue, fileOf, paneOf, subjectOf, wantsExample } from '../../content
 import {
   isUnaided,
   type Moment,
-  type PaneSample,
   type RecordedRun,
   type Recording,
 } from '../../content/recording/recording.ts';
@@ -15,11 +14,13 @@ import type {
   ExamplePlace,
   FileExample,
   LessonExamples,
+  LineMark,
   Listing,
   Output,
   OutputExample,
 } from './example.ts';
 import { teachesSomething } from './excerpt.ts';
+import { comparedRuns, marksColumn, runsAt } from './shown-runs.ts';
 
 interface RecordedText {
   readonly lab: LabFile;
@@ -111,9 +112,7 @@ class ExampleChooser {
     if (text === undefined) return example.id;
     const ids = example.outputs
       .filter(hasText)
-      .map((output, at) =>
-        addMark(output, `${id}-${at}`, markedLines(output.lines, { text, to }), note),
-      );
+      .map((output, at) => addMark(output, `${id}-${at}`, { text, to }, note));
     return ids[0];
   }
 
@@ -136,20 +135,27 @@ class ExampleChooser {
     });
     const { code, to = code } = cue.attributes;
     if (code === undefined) return example.id;
-    return addMark(example, cue.id, markedLines(lines, { text: code, to }));
+    return addMark(example, cue.id, { text: code, to });
   }
 
   #showPane(cue: Cue, pane: string): string | undefined {
     const { cues, lab, lang } = this.#text;
-    const { panes = {}, pictures = [] } = this.#moment;
+    const { panes = {}, pictures = [], runs = [] } = this.#moment;
+    const printed = this.shown.get(`example-${this.#beside(cue)[0]?.id}`);
+    if (marksColumn(cue) && printed?.kind === 'output' && comparedRuns(printed).length > 0)
+      return printed.id;
     const subject = subjectOf(cue, cues, lab);
     const isSame = (each: Cue) => cue.name === 'Mark' && subjectOf(each, cues, lab) === subject;
     const owner = this.#beside(cue).find(isSame) ?? cue;
-    const sample = panes[pane] && narrowed(panes[pane], cue);
+    const whole = panes[pane];
+    const sample =
+      whole?.kind === 'performance'
+        ? { ...whole, runs: runsAt(cue, whole.runs, runs.length) }
+        : whole;
     const place = this.#place(owner, sample?.kind === 'performance' ? sample.runs : []);
+    const [heading, labels] = [cue.attributes['text'], runs.flatMap(({ label }) => label ?? [])];
     if (sample !== undefined)
-      return this.#show({ ...place, kind: 'pane', pane, sample, heading: cue.attributes['text'] })
-        .id;
+      return this.#show({ ...place, kind: 'pane', pane, sample, heading, labels }).id;
     const picture = pictures.find((each) => each.lang === lang && each.subject === subject);
     if (picture === undefined) return undefined;
     const { alt = picture.text } = cue.attributes;
@@ -191,21 +197,14 @@ function toOutput({ output, ...run }: RecordedRun): Output {
 
 /** Returns the id of the first line, which an earlier mark may have given it. */
 function addMark(
-  { marks }: Listing,
+  { marks, lines: all }: Listing,
   name: string,
-  lines: readonly number[],
+  words: LineMark['words'],
   note?: string,
 ): string | undefined {
+  const lines = markedLines(all, words);
   if (lines.length === 0) return undefined;
   const id = marks.find((mark) => mark.lines[0] === lines[0])?.id ?? `marked-${name}`;
-  marks.push({ id, lines, note });
+  marks.push({ id, lines, words, note });
   return id;
-}
-
-/** Leaves only the runs that a `<RunChart>` asks for. */
-function narrowed(sample: PaneSample, { name, attributes }: Cue): PaneSample {
-  if (sample.kind !== 'performance' || name !== 'RunChart') return sample;
-  const { kind = 'producer', only = '' } = attributes;
-  const runs = sample.runs.filter((run) => run.kind === kind && isSelected(run, only));
-  return { ...sample, runs };
 }

@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import type { ChartedRun } from '../../../course/model/perf/charted-run.ts';
-import { sumConcurrent } from '../../../course/model/perf/concurrent-runs.ts';
 import type { PerfRun } from '../../../course/model/perf-run.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { PaneSample } from '../../content/recording/recording.ts';
@@ -27,14 +26,14 @@ const chartSize = { width: 330, height: 130 };
 
 /** Draws a pane's recorded data with the pane's own components. */
 export function drawSample(
-  { sample, pane, heading }: PaneExample,
+  { sample, pane, heading, labels }: PaneExample,
   lang: string,
 ): { title: string; html: string } {
   const text = textsIn(lessonTexts, lang);
   if (sample.kind === 'performance')
     return {
       title: text.panelPerformance,
-      html: runsHtml(sumConcurrent(sample.runs), heading, lang),
+      html: runsHtml(sample.runs, { heading, labels }, lang),
     };
   const [, name] = pane.split(':');
   const titles = {
@@ -80,8 +79,12 @@ function viewOf(
   return <DrawingView title={title} drawing={drawing} status="" />;
 }
 
-/** Draws the part with that heading: the last run's charts or loads, or else the comparison of all runs. */
-function runsHtml(runs: readonly ChartedRun[], heading: string | undefined, lang: string): string {
+/** Draws the part with that heading: the last run's charts, each run's loads, or else their comparison. */
+function runsHtml(
+  runs: readonly ChartedRun[],
+  { heading, labels }: Pick<PaneExample, 'heading' | 'labels'>,
+  lang: string,
+): string {
   const text = textsIn(performanceTexts, lang);
   const isMeant = (title: string) => heading !== undefined && title.includes(heading);
   const selected = runs.at(-1);
@@ -92,12 +95,19 @@ function runsHtml(runs: readonly ChartedRun[], heading: string | undefined, lang
     ));
     return staticHtml(<div class="perf-charts">{figures}</div>);
   }
-  if (Object.values(text.channels).some(isMeant)) {
-    const title = fill(text.runNumber, { number: runs.length });
+  if (Object.values(text.channels).some(isMeant))
     return staticHtml(
-      <LoadTable title={title} loads={selected?.diagnosis?.loads ?? []} text={text} />,
+      runs.map(({ diagnosis }, at) => (
+        <div key={at}>
+          <samp>{labels[at]}</samp>
+          <LoadTable
+            title={textsIn(paneTexts, lang).machines}
+            loads={diagnosis?.loads ?? []}
+            text={text}
+          />
+        </div>
+      )),
     );
-  }
   const finished = runs.filter((run): run is PerfRun => run.state === undefined);
-  return runTableHtml(finished, textsIn(lessonTexts, lang));
+  return runTableHtml(finished, textsIn(lessonTexts, lang), labels);
 }

@@ -36,6 +36,8 @@ export interface LineMark {
   readonly id: string;
   /** From 0. */
   readonly lines: readonly number[];
+  /** What the text has asked for. */
+  readonly words: { readonly text: string; readonly to: string | undefined };
   readonly note?: string | undefined;
 }
 
@@ -51,6 +53,8 @@ export interface PaneExample extends ExamplePlace {
   readonly pane: string;
   /** The heading that the text points at. */
   readonly heading: string | undefined;
+  /** The values of the command above it, such as `acks=0`. */
+  readonly labels: readonly string[];
   readonly sample: PaneSample;
 }
 

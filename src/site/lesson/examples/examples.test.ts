@@ -7,6 +7,7 @@ import { en } from '../../i18n/en/example.ts';
 import { chooseExamples } from './choose-examples.ts';
 import { fileExcerpt, outputExcerpt } from './excerpt.ts';
 import { outputHtml } from './output-html.ts';
+import { answerIn } from './recorded-answer.ts';
 import { searchableText } from './searchable-text.ts';
 import { staticHtml } from './static-html.ts';
 
@@ -81,17 +82,17 @@ test('an earlier step’s output does not stand in for a missing line', () => {
   expect(problems).toEqual(['the recording of step two lacks the mark “Leader”']);
 });
 
-test('a prediction covers its answer in any step, and the search finds only the rest', () => {
+test('a prediction covers its answer in any step, and the search finds only its errors', () => {
   const { examples } = choose(
     { one: [command, '<Prediction id="slow" />', command], two: [command, command] },
     {
       one: [{}, printed(`WARN first\n${numbered(30)}\nTimeoutException`), printed('secret')],
-      two: [{}, printed('secret', 'perf --topic slow'), printed('plain')],
+      two: [{}, printed('secret\nWARN late', 'perf --topic slow'), printed('plain')],
     },
   );
   expect(examples.map(({ answers }) => answers)).toEqual([undefined, 'slow', 'slow', undefined]);
   expect(searchableText(examples, 'one')).toMatch(/^WARN first .* line 6. TimeoutException$/);
-  expect(searchableText(examples, 'two')).toBe('plain');
+  expect(searchableText(examples, 'two')).toBe('WARN late plain');
 });
 
 test('a file’s card shows the lines that it names, and those of the marks after it', () => {
@@ -133,4 +134,27 @@ test('a prediction covers the output of a program that the editor has started', 
     { one: [{ terminals: { 'worker1-3': 'Crash' } }] },
   );
   expect(examples).toMatchObject([{ cue: 'one-2', answers: 'slow' }]);
+});
+
+test('a mark on the table of runs points at the comparison that its command shows already', () => {
+  const runs = ['0', '1'].map((acks) => ({
+    command: `kafka-producer-perf-test.sh --producer-props acks=${acks}`,
+    terminal: 'worker1',
+    output:
+      '9 records sent, 9.0 records/sec (1.00 MB/sec), 1.00 ms avg latency, 2.00 ms max latency, 1 ms 50th, 2 ms 95th, 2 ms 99th, 2 ms 99.9th.',
+  }));
+  const { examples, targets } = choose(
+    { one: [command, 'See <Mark pane="performance" text="MB/s">the table</Mark>.'] },
+    { one: [{}, { runs, panes: { performance: { kind: 'performance', runs: [] } } }] },
+  );
+  expect(examples.map(({ id }) => id)).toEqual([targets.get('one-1')]);
+});
+
+test('a prediction is explained at the result that the text points at, not at a later one', () => {
+  const { examples } = choose(
+    { one: ['<Prediction id="slow" />', command, command, '<Mark output="b">b</Mark>', command] },
+    { one: [{}, printed('a'), printed('b'), printed('c')] },
+  );
+  const prediction = { id: 'slow', ...lab.predictions.slow };
+  expect(examples.filter((each) => answerIn(each, examples, prediction))).toEqual([examples[1]]);
 });

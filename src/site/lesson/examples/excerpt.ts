@@ -78,7 +78,7 @@ function isInRange(lineNumber: number, range: string): boolean {
 
 /** Returns the cells of output that is one table, as Kafka's tools print it. */
 export function tableOf(lines: readonly string[]): readonly (readonly string[])[] | undefined {
-  const rows = lines.map((line) => line.trim().split(/\s+/));
+  const rows = lines.map((line) => line.trim().split(/\s+(?!ms ago|ago\b)/));
   const isTable = isHeading(lines[0] ?? '') && rows.every((row) => row.length === rows[0]?.length);
   return isTable ? rows : undefined;
 }

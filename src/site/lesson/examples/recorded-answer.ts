@@ -1,21 +1,32 @@
 // What a recording says to a reader's guess.
-import { parsePerfOutput } from '../../../course/model/perf-run.ts';
+import { type PerfRun, parsePerfOutput } from '../../../course/model/perf-run.ts';
 import { formatMeasured, measureRuns, type Prediction } from '../../../course/model/prediction.ts';
 import type { Example, OutputExample } from './example.ts';
 
-/** Returns the answer if `example` is the last one that the prediction covers. Only perf tests give a figure. */
+/**
+ * Returns the answer if `example` gives it: the first covered one that has the figure, or else that the text points at,
+ * or else the last. Only perf tests give a figure.
+ */
 export function answerIn(
   example: Example,
   examples: readonly Example[],
   { id, measure }: Prediction,
 ): { readonly figure: string | undefined } | undefined {
-  if (example !== examples.findLast(({ answers }) => answers === id)) return undefined;
-  const runs = examples
-    .slice(0, examples.indexOf(example) + 1)
-    .flatMap((each) => (each.kind === 'output' ? each.outputs : []))
-    .flatMap(({ lines, command }) => parsePerfOutput(lines.join('\n'), command));
-  const measured = measureRuns(measure, runs);
+  const measuredAt = (last: Example) =>
+    measureRuns(measure, examples.slice(0, examples.indexOf(last) + 1).flatMap(printedRuns));
+  const covered = examples.filter(({ answers }) => answers === id);
+  const answering =
+    covered.find((each) => measuredAt(each) !== undefined) ??
+    covered.find((each) => each.kind !== 'output' || each.outputs.some(({ marks }) => marks[0])) ??
+    covered.at(-1);
+  if (example !== answering) return undefined;
+  const measured = measuredAt(example);
   return { figure: measured === undefined ? undefined : formatMeasured(measured) };
+}
+
+function printedRuns(example: Example): readonly PerfRun[] {
+  const outputs = example.kind === 'output' ? example.outputs : [];
+  return outputs.flatMap(({ lines, command }) => parsePerfOutput(lines.join('\n'), command));
 }
 
 /** A question about one run's latency leaves its throughput in view. */

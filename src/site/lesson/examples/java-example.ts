@@ -1,0 +1,19 @@
+import { textInJava } from '../../../course/model/java-lab.ts';
+import { textsOn } from '../../../course/model/lesson-files.ts';
+import type { LessonData } from '../../content/lesson-page.ts';
+import { markedLines } from '../../workbench/terminal/marked-output.ts';
+import type { FileExample } from './example.ts';
+
+/** A lesson is recorded in TypeScript. Returns the same marks in the program's Java starter file, if it has one. */
+export function javaExample(
+  example: FileExample,
+  { lab, files }: Pick<LessonData, 'lab' | 'files'>,
+): FileExample | undefined {
+  const path = textInJava(example.path, lab);
+  const lines = textsOn(lab.machines[0] ?? '', files)
+    [path]?.trimEnd()
+    .split('\n');
+  if (path === example.path || lines === undefined) return undefined;
+  const marks = example.marks.map((mark) => ({ ...mark, lines: markedLines(lines, mark.words) }));
+  return { ...example, path, lines, marks, shows: [] };
+}
