@@ -5,10 +5,13 @@ import type { CDPSession } from 'playwright-core';
 export async function memoryBytes(browser: CDPSession): Promise<number> {
   if (process.platform !== 'linux') return 0;
   const { processInfo } = await browser.send('SystemInfo.getProcessInfo');
-  return processInfo
-    .map(
-      ({ id }) => /^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1] ?? 0,
-    )
+  return memoryOfProcesses(processInfo.map(({ id }) => id));
+}
+
+/** Throws if a process has ended. */
+export function memoryOfProcesses(ids: readonly number[]): number {
+  return ids
+    .map((id) => /^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1] ?? 0)
     .reduce<number>((sum, kibibytes) => sum + 1024 * Number(kibibytes), 0);
 }
 

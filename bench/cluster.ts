@@ -116,6 +116,9 @@ function withoutOverlapTable(columns: ClusterFigures['columns']): string[] {
   return [
     'Unlike Kafka, ours overlaps a connection’s Produce requests. A lab sets `brokerlab.produce.overlap.enable=false`:',
     '',
-    ...comparisonTable({ columns }, { produce: rate('acks=all without overlap, records/s') }),
+    ...comparisonTable<Pick<typeof measures, 'produce'>>(
+      { columns },
+      { produce: rate('acks=all without overlap, records/s') },
+    ),
   ];
 }

@@ -49,7 +49,7 @@ async function measureVisit(
     await page.mouse.move(200, 300, { steps: 3 });
     await pause(readingMs);
     if (hovers) {
-      await page.locator('[data-action="start"]').first().hover();
+      await page.getByRole('button', { name: 'Start lab' }).first().hover();
       await pause(hoverMs);
     }
     return await page.evaluate<number>(clickAndWait);

@@ -3,14 +3,12 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import type { CheckResult } from '../src/course/model/check.ts';
-import { callLab } from '../src/package/integration/lab-page.ts';
 import { createSiteServer } from '../src/package/server/site-server.ts';
 import { launchChromiumProfile } from '../src/testing/browser/chromium.ts';
 import { BenchError } from './bench-error.ts';
-import { memoryBytes } from './browser-usage.ts';
 import { openOverview } from './monitor-tab.ts';
 import { table } from './tables.ts';
+import { openUnwatchedTab } from './unwatched-tab.ts';
 
 export interface LessonEntryFigures {
   /** By the address of the step. */
@@ -29,7 +27,7 @@ const lateSteps = [
 export async function measureLessonEntry(): Promise<LessonEntryFigures> {
   const catchUpMs: Record<string, number> = {};
   for (const step of lateSteps) catchUpMs[step] = await inNewBrowser(step, measureCatchUp);
-  return { catchUpMs, tourGrowthBytes: await inNewBrowser('09-tour/01-one-hour/', measureTour) };
+  return { catchUpMs, tourGrowthBytes: await measureTour() };
 }
 
 export function lessonEntrySection({ catchUpMs, tourGrowthBytes }: LessonEntryFigures): string[] {
@@ -38,7 +36,8 @@ export function lessonEntrySection({ catchUpMs, tourGrowthBytes }: LessonEntryFi
     (ms / 1000).toFixed(1),
   ]);
   rows.push(['the tour: the browser’s peak growth, MB', (tourGrowthBytes / 1e6).toFixed(0)]);
-  const method = 'One run each, in a new profile. The tour has the editor and EFAK’s page open.';
+  const method =
+    'One run each, in a new profile. The tour has the editor and EFAK’s page open, and DevTools detached.';
   return ['## Catching up, and the tour', '', method, '', ...table(['', 'tab'], rows)];
 }
 
@@ -68,27 +67,48 @@ async function measureCatchUp(page: Page): Promise<number> {
   return performance.now() - startMs;
 }
 
-async function measureTour(page: Page): Promise<number> {
-  const browser = await page.context().browser()?.newBrowserCDPSession();
-  if (browser === undefined) throw new BenchError('Chromium has no session.');
+/** DevTools would keep a copy of each worker's scripts and responses, which a learner's browser does not. */
+async function measureTour(): Promise<number> {
+  const server = createSiteServer();
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  server.prependListener('request', ({ url = '' }) => {
+    if (url.startsWith('/solved?')) server.emit('solved', decodeURIComponent(url.slice(8)));
+  });
+  const url = `http://localhost:${(server.address() as AddressInfo).port}/en/09-tour/01-one-hour/`;
+  const tab = await openUnwatchedTab();
+  const solve = async (from: string, to: string): Promise<void> => {
+    await tab.use((page) => page.evaluate(solveInPage(from, to)));
+    const [problem] = await once(server, 'solved');
+    if (problem !== '') throw new BenchError(problem);
+  };
+  await tab.use(async (page) => void (await page.goto(url)));
   await pause(5_000);
-  const sizes = [await memoryBytes(browser)];
-  const look = (): Promise<unknown> => memoryBytes(browser).then((bytes) => sizes.push(bytes));
+  const sizes = [await tab.memoryBytes()];
+  const look = (): Promise<unknown> => tab.memoryBytes().then((bytes) => sizes.push(bytes));
   const looking = setInterval(() => void look().catch(() => undefined), 1_000);
-  await doTour(page).finally(() => clearInterval(looking));
+  try {
+    await solve('configure', 'efak');
+    await tab.use(async (page) => void (await openOverview(page)));
+    await solve('count', 'survive');
+  } finally {
+    clearInterval(looking);
+    await tab.close();
+    server.close();
+  }
   return Math.max(...sizes) - (sizes[0] ?? 0);
 }
 
-async function doTour(page: Page): Promise<void> {
-  await callLab(page, 'start');
-  const steps = await page.evaluate<string[]>(
-    `[...document.querySelectorAll('.step')].map(({ id }) => id)`,
-  );
-  for (const id of steps) {
-    await page.evaluate(`location.hash = '${id}'`);
-    await callLab(page, 'solve', id);
-    const { passed, found } = await callLab<CheckResult>(page, 'check', id);
-    if (!passed) throw new BenchError(`${id}: ${found}`);
-    if (id === 'efak') await openOverview(page);
-  }
+/** Returns a script that solves these steps in the background, and then reports to the server. */
+function solveInPage(from: string, to: string): string {
+  return `void (async () => {
+    const ids = [...document.querySelectorAll('.step')].map(({ id }) => id);
+    await lab.start();
+    for (const id of ids.slice(ids.indexOf('${from}'), ids.indexOf('${to}') + 1)) {
+      location.hash = id;
+      await lab.solve(id);
+      const { passed, found } = await lab.check(id);
+      if (!passed) throw new Error(id + ': ' + found);
+    }
+    return '';
+  })().catch(String).then((problem) => fetch('/solved?' + encodeURIComponent(problem), { method: 'POST' }))`;
 }

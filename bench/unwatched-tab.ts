@@ -1,16 +1,19 @@
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { chromium, type Page } from 'playwright-core';
 import { chromiumOptions } from '../src/testing/browser/chromium.ts';
 import { atExit } from '../src/testing/processes/at-exit.ts';
 import { BenchError } from './bench-error.ts';
+import { memoryOfProcesses } from './browser-usage.ts';
 
 export interface UnwatchedTab {
   /** Attaches Playwright while `act` runs. */
   use(act: (page: Page) => Promise<void>): Promise<void>;
+  memoryBytes(): Promise<number>;
   close(): Promise<void>;
 }
 
@@ -43,6 +46,10 @@ export async function openUnwatchedTab(): Promise<UnwatchedTab> {
       if (page === undefined) throw new BenchError('Chromium has no tab.');
       await act(page);
       await browser.close();
+    },
+    async memoryBytes() {
+      const { stdout } = await promisify(execFile)('pgrep', ['-g', `${child.pid}`]);
+      return memoryOfProcesses(stdout.trim().split('\n').map(Number));
     },
     async close() {
       exitTask.dispose();

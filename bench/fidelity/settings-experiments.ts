@@ -235,7 +235,9 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
               'replica.socket.receive.buffer.bytes=1048576',
             ]);
             await createLedgers(cluster);
-            await cluster.exec(`kafka-topics.sh ${server} --create --topic clicks --replica-assignment 1:2`);
+            await cluster.exec(
+              `kafka-topics.sh ${server} --create --topic clicks --replica-assignment 1:2`,
+            );
             await cluster.setLimits({ network: '100mbit', flushMs: 20 });
           },
         },
@@ -244,7 +246,12 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
         'the same with `flush.messages=10000`',
         '',
         shopLoad,
-        { prepare: (cluster) => cluster.exec(`kafka-configs.sh ${server} --alter --topic clicks --add-config flush.messages=10000`) },
+        {
+          prepare: (cluster) =>
+            cluster.exec(
+              `kafka-configs.sh ${server} --alter --topic clicks --add-config flush.messages=10000`,
+            ),
+        },
       ],
     ],
   },
