@@ -1,10 +1,10 @@
 # The results of a real run. Do not edit them: record the lesson again.
-checksum: 06cd37d9d857
+checksum: a0898f4d9324
 inputs:
   commands: 47cce811b618
   files: 322ef51039cb
   setup: 488752ff2046
-  solutions: f698873b2511
+  solutions: 0b105b2194d2
 steps:
   minutes:
     - files:
@@ -79,14 +79,14 @@ steps:
           terminal: worker1
           output: ""
       terminals:
-        worker1-2: "[2027-01-01 06:29:14,119] WARN Skipping record due to expired window. timestamp=[1798797655000] window=[1798797600000,1798797660000) expiration=[1798797670000] streamTime=[1798797670000]. topic=[sales-KSTREAM-AGGREGATE-STATE-STORE-0000000002-repartition] partition=[0] offset=[4] (org.apache.kafka.streams.KSTREAM-AGGREGATE-0000000003)"
+        worker1-2: "[2027-01-01 07:38:49,949] WARN Skipping record due to expired window. timestamp=[1798797655000] window=[1798797600000,1798797660000) expiration=[1798797670000] streamTime=[1798797670000]. topic=[sales-KSTREAM-AGGREGATE-STATE-STORE-0000000002-repartition] partition=[0] offset=[4] (org.apache.kafka.streams.KSTREAM-AGGREGATE-0000000003)"
         worker1-3: 10:01 coffee    1 sold
       panes:
         windows:sales:
           kind: windows
           observations:
             - applicationId: sales
-              startedAtMs: 1798784928432
+              startedAtMs: 1798789108673
               state: RUNNING
               isPaused: false
               waitingRecords: 0
