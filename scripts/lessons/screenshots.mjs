@@ -1,4 +1,4 @@
-// `npm run screenshots [-- lab class efak]` takes the pictures of the README and the manual.
+// `npm run screenshots [-- lab tour java class efak]` takes the pictures of the README and the manual.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,13 +10,14 @@ import { Kafka, logLevel } from 'kafkajs';
 import { WebSocket } from 'ws';
 import { freePort } from '../../src/base/host/nodejs/free-port.ts';
 import { startKafka } from '../../src/kafka/embedded/start-kafka.ts';
+import { logIn } from '../../src/package/integration/recording/take-picture.ts';
 import { createSiteServer } from '../../src/package/server/site-server.ts';
 import { launchChromium } from '../../src/testing/browser/chromium.ts';
 import { listenLocally } from '../../src/testing/browser/listen-locally.ts';
 import { buildSiteIfNeeded, root } from '../lib.mjs';
 
 const commandMs = 5000;
-const pictures = { lab: takeLab, class: takeClass, efak: takeEfak };
+const pictures = { lab: takeLab, tour: takeTour, java: takeJava, class: takeClass, efak: takeEfak };
 const wanted = process.argv.slice(2);
 
 buildSiteIfNeeded();
@@ -57,12 +58,45 @@ async function serve(args, env, ready) {
   return ready.exec(output);
 }
 
-async function takeLab() {
-  const server = createSiteServer();
-  const port = await listenLocally(server);
-  const url = `http://localhost:${port}/en/04-streams/02-wordcount-dsl/`;
-  const page = await open(url, 1680, 900);
+async function startLab(lesson, width, height) {
+  const port = await listenLocally(createSiteServer());
+  const page = await open(`http://localhost:${port}/en/${lesson}`, width, height);
   await page.evaluate('lab.start()');
+  return page;
+}
+
+async function savePane(page, pane, name, selector = `[data-pane="${pane}"]`) {
+  await page.evaluate(`lab.showPane('${pane}')`);
+  await pause(commandMs);
+  await page.locator(selector).screenshot({ path: join(root, 'docs', `${name}.png`) });
+}
+
+/** One pane for each subject. WordCount is `java.png`. */
+async function takeTour() {
+  const page = await startLab('09-tour/01-one-hour/', 1366, 860);
+  const panes = { start: 'cluster', steady: 'performance', lag: 'preview' };
+  for (const step of ['configure', 'identity', 'start', 'test', 'steady', 'efak', 'count', 'lag']) {
+    await page.evaluate(`location.hash = '${step}'; lab.solve('${step}')`);
+    await page.evaluate(`lab.check('${step}')`);
+    if (step === 'lag') {
+      await page.evaluate("lab.openPage('http://worker1:8048/cluster1')");
+      await pause(commandMs);
+      await logIn(page.frameLocator('[data-pane="preview"] iframe'));
+    }
+    if (step in panes) await savePane(page, panes[step], panes[step]);
+  }
+  await page.close();
+}
+
+async function takeJava() {
+  const page = await startLab('04-streams/02-wordcount-dsl/?code=java#run', 1680, 860);
+  for (const step of ['topics', 'run']) await page.evaluate(`lab.solve('${step}')`);
+  await savePane(page, 'editor', 'java', '.cm-editor:visible');
+  await page.close();
+}
+
+async function takeLab() {
+  const page = await startLab('04-streams/02-wordcount-dsl/', 1680, 900);
   await page.evaluate("lab.solve('topics')");
   await page.getByTitle('Close Show me').click();
   for (const run of await page.locator('#run [data-action="run"]').all()) {
@@ -79,15 +113,21 @@ async function takeLab() {
   await page.close();
 }
 
-/** The learners are scripted clients, at different steps of the first lesson. */
+/** The learners are scripted clients, at different steps of a live lesson. */
 async function takeClass() {
   const env = { HOST: '127.0.0.1', PORT: '0', CLASSROOM_FOLDER: join(scratch, 'class') };
   const printed = /and type\s+(\S+).*You open\s+(\S+)\s/s;
   const [, code, link] = await serve(['serve', '--classroom'], env, printed);
   const { origin, host } = new URL(link);
-  const lesson = '00-start/01-first-message';
-  const steps = ['broker', 'write', 'read', 'kept', 'group', 'task', 'incident'];
-  for (const [index, passedCount] of [4, 3, 1, 5, 3, 2, 4, 6].entries()) {
+  const lesson = '09-tour/01-one-hour';
+  const steps = ['configure', 'identity', 'start', 'test', 'steady'];
+  const page = await open(link, 1280, 640);
+  await page.getByLabel('Lesson', { exact: true }).selectOption(lesson);
+  for (const name of ['Start lesson', 'Next', 'Next', 'Next']) {
+    await page.getByRole('button', { name, exact: true }).click();
+    await pause(1000);
+  }
+  for (const [index, passedCount] of [4, 3, 0, 4, 3, 2, 4, 3].entries()) {
     const socket = new WebSocket(`ws://${host}/classroom`, { origin });
     const say = (message) => socket.send(JSON.stringify(message));
     await once(socket, 'open');
@@ -96,10 +136,8 @@ async function takeClass() {
     for (const step of steps.slice(0, passedCount))
       say({ type: 'checked', lesson, step, passed: true, found: '' });
     say({ type: 'at', lesson, step: steps[passedCount] });
-    if (passedCount === 2) say({ type: 'ask', question: 'Why does my consumer print nothing?' });
+    if (passedCount === 2) say({ type: 'ask', question: 'Why does worker2 not start?' });
   }
-  const page = await open(link, 1280, 640);
-  await page.locator('[data-learner]').filter({ hasText: 'Learner 6' }).last().click();
   await pause(1000);
   await save(page, 'class');
   await page.close();
