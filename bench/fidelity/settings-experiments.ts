@@ -63,7 +63,7 @@ const fourLedgers: Measure = (cluster) =>
     ledgers.map((topic) => producer(topic)),
   );
 
-/** Runs the load of the lesson *Tune the broker*. Returns each producer's highest latency, once Java has warmed up. */
+/** Runs the load of the lesson *Tune the broker*. Returns each producer's highest latency in its fifth interval. */
 const shopLoad: Measure = async (cluster, topic) => {
   const producers = [
     ...ledgers.slice(1).map((ledger) => producer(ledger, 'linger.ms=40', 400)),
@@ -224,7 +224,7 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
     delayMs: 50,
     experiments: [
       [
-        '*Tune the broker*, highest latency (goal: 2,000), ms',
+        '*Tune the broker* after a restart, highest latency (goal: 2,000), ms',
         copied,
         shopLoad,
         {
@@ -242,6 +242,7 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
           },
         },
       ],
+      ['the same on warm brokers', '', shopLoad],
       [
         'the same with `flush.messages=10000`',
         '',
