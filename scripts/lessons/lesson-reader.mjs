@@ -42,8 +42,11 @@ export async function readStep(page, lessonId, stepId) {
 /** Clicks a step's first Run in a new lab, and accepts the earlier steps. Show me then finishes the step. */
 export async function jumpToStep(page, _lessonId, stepId) {
   const step = page.locator(`section[id="${stepId}"]`);
-  const command = step.locator('lab-command:not(details *)').first();
+  const command = step.locator('lab-command').first();
   if ((await command.count()) === 0) return await press(step, 'solve');
+  // A command that the learner is asked to type is folded.
+  for (const fold of await step.locator('details:has(lab-command) > summary').all())
+    await fold.click();
   await command.locator('[data-action="run"]').click();
   const offer = command.getByRole('button', {
     name: new RegExp(`${en.doEarlier}|${zh.doEarlier}`),

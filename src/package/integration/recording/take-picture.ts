@@ -34,7 +34,8 @@ export async function takePicture(page: Page, { pane, lang, url, text }: Subject
       });
     await found.evaluateAll((all) => all.map(({ style }) => style.removeProperty('outline')));
     // Several rows need their list, and a table the box in which it scrolls.
-    const isInner = (await found.count()) > 1 || (await found.and(root.locator('table')).count()) > 0;
+    const isInner =
+      (await found.count()) > 1 || (await found.and(root.locator('table')).count()) > 0;
     const part = isInner ? found.first().locator('..') : found;
     await part.evaluate((each) => {
       // Of a long table, the first rows are enough.
