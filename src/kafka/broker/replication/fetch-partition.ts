@@ -27,6 +27,8 @@ export interface FetchPosition {
 export class FetchInterest {
   /** The partitions to check for the next response. Those that were not served last time come first. */
   readonly dirty = new Set<FetchPartition>();
+  /** Those that may have got new records since the last read began. */
+  readonly grown = new Set<FetchPartition>();
   /** The isolation of the last request. */
   isolation: Isolation = 'high-watermark';
   /** Whether a new high watermark alone ends a follower's wait. True if consumers can read from followers (KIP-392). */
@@ -40,6 +42,7 @@ export class FetchInterest {
 
   readable(partition: FetchPartition, isStateChange: boolean): void {
     this.dirty.add(partition);
+    this.grown.add(partition);
     this.onReadable?.(partition, isStateChange);
   }
 }

@@ -60,6 +60,7 @@ export class FetchSession extends FetchInterest implements FetchSource {
     partition.watch(undefined);
     this.partitions.delete(key);
     this.dirty.delete(partition);
+    this.grown.delete(partition);
   }
 }
 

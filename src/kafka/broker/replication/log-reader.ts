@@ -78,7 +78,10 @@ export async function fetchRecords(
   // Check these partitions again after the wait. They may also have a new high watermark.
   for (const { asked } of first) interest.markDirty(asked);
   const haveBytes = first.reduce((sum, { records }) => sum + records.byteLength, 0);
-  await untilReadable(replicas, interest, { ...params, haveBytes }, onClose);
+  const waiting = untilReadable(replicas, interest, { ...params, haveBytes }, onClose);
+  // Nothing listened during the first read (Kafka's `tryCompleteElseWatch`).
+  for (const partition of [...interest.grown]) interest.readable(partition, false);
+  await waiting;
   // The first read has already recorded the follower's position.
   return await new Reading(replicas, params, { isRepeated: true }).readAll(partitionsOf(scope));
 }
@@ -86,6 +89,7 @@ export async function fetchRecords(
 function partitionsOf({ interest, all }: FetchScope): readonly FetchPartition[] {
   const partitions = all ?? [...interest.dirty];
   interest.dirty.clear();
+  interest.grown.clear();
   return partitions;
 }
 
