@@ -127,10 +127,13 @@ test('a latecomer catches up in a live lesson, and is told how to earn its homew
   await enter(ada, 'cd /tmp');
   await enter(ada, 'pdw');
   await instructor.locator('.teach-mistake').getByText('worker1:/tmp').waitFor();
-  await enter(ada, 'cd');
   await click(instructor, 'Hint');
   await instructor.getByLabel('Hint', { exact: true }).fill('Try this');
   await instructor.getByLabel('Command (optional)').fill('echo "in $PWD"');
+  // She repairs it while the instructor is still typing.
+  await enter(ada, 'pwd');
+  await instructor.locator('.teach-mistake').waitFor({ state: 'detached' });
+  await enter(ada, 'cd');
   await click(instructor, 'Send hint');
   await ada.getByText('Runs on worker1:/tmp').waitFor();
   await click(ada, 'Run it');

@@ -90,23 +90,23 @@ export function MistakePanel({
   mistake: key,
 }: ViewProps & { readonly mistake: string }): VNode {
   const mistake = mistakesIn(view).find((each) => each.key === key);
-  // The failure stays in view when its last learner repairs it.
+  // The failure and a half-written hint stay in view when the last learner repairs it.
   const failure = useRef<FailedCommand | undefined>(undefined);
   failure.current ??= mistake?.failure;
+  const lastIds = useRef(new Set<string>());
+  if (mistake) lastIds.current = new Set(mistake.learners.map(({ id }) => id));
+  const recipients = view.learners.filter(({ id }) => lastIds.current.has(id));
   useEffect(() => document.querySelector<HTMLElement>('.teach-side [name="text"]')?.focus(), [key]);
   const others = new Set(mistake?.learners.map(({ failedCommand }) => failedCommand?.command));
   others.delete(failure.current?.command);
   return (
-    <SidePanel title={mistake ? namesOf(mistake.learners) : texts.failedCommands}>
+    <SidePanel title={namesOf(recipients) || texts.failedCommands}>
       {failure.current && <Failure failure={{ ...failure.current, count: 1 }} />}
       {[...others].slice(0, commandsMax).map((command = '') => (
         <Failure key={command} failure={{ command, error: '', count: 1 }} />
       ))}
-      {mistake ? (
-        <HintForm recipients={mistake.learners} />
-      ) : (
-        <p role="status">{texts.mistakeOver}</p>
-      )}
+      {recipients.length > 0 && <HintForm recipients={recipients} />}
+      {!mistake && <p role="status">{texts.mistakeOver}</p>}
     </SidePanel>
   );
 }
