@@ -1,4 +1,5 @@
 import { assert } from '../../../base/assert.ts';
+import { freeBuffer } from '../../../base/buffer-lifetime.ts';
 import { FileError } from '../../../base/file-system.ts';
 import type { Block, StorePlan } from './block-store.ts';
 import type { DiskState } from './disk-state.ts';
@@ -30,7 +31,8 @@ export interface Spill {
 export const pageBytes = 262_144;
 export const blockBytesMax = 16 * pageBytes;
 const spillsAtOnce = 3;
-const sparePagesMax = 64;
+/** Spare pages are freed after this time. A quiet kernel would not collect them as garbage. */
+const spareMs = 5_000;
 const retryMs = 1_000;
 const retryWhenFullMs = 5_000;
 /** A save leaves less of a file in memory, so that a slow writer does not make a block each second. */
@@ -63,6 +65,7 @@ export class LabDisk {
   /** The store has refused the last block. */
   #isRefused = false;
   #isBackingOff = false;
+  #willFreeSpares = false;
 
   constructor(
     { memoryBytes, store, staysInMemory = store === undefined }: DiskPlan,
@@ -127,8 +130,9 @@ export class LabDisk {
   givePage(page: Uint8Array<ArrayBuffer>): void {
     this.#residentBytes -= page.length;
     assert(this.#residentBytes >= 0, 'no page is given back twice');
-    const isUseful = page.length === pageBytes && this.#sparePages.length < sparePagesMax;
-    if (isUseful) this.#sparePages.push(page);
+    if (page.length < pageBytes) return;
+    this.#sparePages.push(page);
+    this.#freeSparesLater();
   }
 
   /** Called after other labs have given up room in the store. */
@@ -158,6 +162,17 @@ export class LabDisk {
       }
     }
     await this.#lastSpill;
+  }
+
+  #freeSparesLater(): void {
+    if (this.#willFreeSpares) return;
+    this.#willFreeSpares = true;
+    this.#later(spareMs, () => {
+      this.#willFreeSpares = false;
+      // The store may still be reading the pages of a deleted file.
+      if (this.#spillingBytes > 0) this.#freeSparesLater();
+      else this.#sparePages.splice(0).forEach(freeBuffer);
+    });
   }
 
   #balance(): void {
