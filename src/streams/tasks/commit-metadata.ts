@@ -14,6 +14,8 @@ export interface CommitMetadata {
   readonly progresses: ReadonlyMap<string, number>;
 }
 
+type Entry = readonly [key: string, value: number];
+
 /** Version 1 has only the partition's time. */
 const version = 2;
 const none: CommitMetadata = { partitionTimeMs: -1, emittedMs: new Map(), progresses: new Map() };
@@ -27,18 +29,34 @@ export function progressKey(name: string): string {
   return progressPrefix + (javaStringHash(name) >>> 0).toString(36);
 }
 
-/** Leaves out the progresses if they do not fit, which takes about 150 of them. */
+/**
+ * About 150 progresses fit one by one. Beyond that, those with the same value share an entry, which makes room for about
+ * 400. Any further ones are left out with a warning.
+ */
 export function encodeCommitMetadata({
   partitionTimeMs,
   emittedMs,
   progresses,
 }: CommitMetadata): string {
-  const text = encode(partitionTimeMs, new Map([...emittedMs, ...progresses]));
-  if (text.length <= lengthMax) return text;
-  warnOnce(
-    'A task has too many windowed operators to commit their stream times. After a restart, its closed windows can accept late records again. Split the topology with repartition().',
-  );
-  return encode(partitionTimeMs, emittedMs);
+  const encodeWith = (entries: Iterable<Entry>): string =>
+    encode(partitionTimeMs, new Map([...emittedMs, ...entries]));
+  let text = encodeWith(progresses);
+  const kept = [...progresses];
+  if (text.length > lengthMax) text = encodeWith(joinedByValue(kept));
+  while (text.length > lengthMax && kept.length > 0) {
+    warnOnce(
+      'A task has too many windowed operators to commit all their stream times. After a restart, the last ones can accept late records again. Split the topology with repartition().',
+    );
+    kept.length = Math.floor(kept.length * 0.9);
+    text = encodeWith(joinedByValue(kept));
+  }
+  return text;
+}
+
+function joinedByValue(progresses: readonly Entry[]): readonly Entry[] {
+  const keys = new Map<number, string>();
+  for (const [key, value] of progresses) keys.set(value, (keys.get(value) ?? '') + key);
+  return [...keys].map(([value, joined]) => [joined, value]);
 }
 
 function encode(partitionTimeMs: number, entries: ReadonlyMap<string, number>): string {
@@ -63,7 +81,10 @@ export function decodeCommitMetadata(text: string): CommitMetadata {
     const progresses = new Map<string, number>();
     for (let left = reader.remaining === 0 ? 0 : reader.int32(); left > 0; left--) {
       const key = reader.string(reader.uint32());
-      (key.startsWith(progressPrefix) ? progresses : emittedMs).set(key, reader.int64());
+      const value = reader.int64();
+      const [store, ...hashes] = key.split(progressPrefix);
+      if (store) emittedMs.set(key, value);
+      else for (const hash of hashes) progresses.set(progressPrefix + hash, value);
     }
     return { partitionTimeMs, emittedMs, progresses };
   } catch {
