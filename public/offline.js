@@ -15,7 +15,8 @@ worker.addEventListener('fetch', (event) => {
   const url = new URL(request.url);
   if (request.method !== 'GET' || url.origin !== worker.location.origin) return;
   if (request.headers.has('range')) return;
-  event.respondWith(url.pathname.includes('/_astro/') ? fromCache(request) : fromNetwork(request));
+  const serve = url.pathname.includes('/_astro/') ? fromCache : fromNetwork;
+  event.respondWith(request.headers.has('x-refresh') ? refresh(request) : serve(request));
 });
 
 /** Opened once. The browser would close a handle for each of the lab's files long after it has stored them. */
@@ -39,8 +40,6 @@ async function fromNetwork(request) {
       isServerLate = false;
     })
     .then((response) => keep(request, response));
-  // A page that refreshes the cache must not take an old copy for a new one.
-  if (request.headers.has('x-refresh')) return await asking;
   const late = new Promise((resolve) => setTimeout(resolve, isServerLate ? 0 : patienceMs, 'late'));
   // A proxy responds with 502, 503 or 504 for a server that is away.
   const status = asking.then(
@@ -54,6 +53,28 @@ async function fromNetwork(request) {
   return kept ?? (await asking);
 }
 
+/**
+ * Stores a file without passing its content on. A copy for the page would hold the whole course in memory, twice.
+ * @param {Request} request
+ */
+async function refresh(request) {
+  const response = await fetch(request);
+  isServerLate = false;
+  if (!isStorable(response)) return response;
+  try {
+    await (await openCache()).put(keyOf(request), response);
+    return new Response(null, { status: 204 });
+  } catch {
+    // The browser's own cache may still have room. If the network has failed, the page learns it this way.
+    return await fetch(request);
+  }
+}
+
+/** @param {Response} response */
+function isStorable({ status, type, headers }) {
+  return status === 200 && type === 'basic' && !headers.get('cache-control')?.includes('no-store');
+}
+
 /** Returns undefined where nothing is kept, also when the browser blocks the storage. */
 async function find(request) {
   try {
@@ -65,8 +86,7 @@ async function find(request) {
 
 /** Returns the answer of the network in any case: a full storage must not lose it. */
 async function keep(request, response) {
-  if (response.status !== 200 || response.type !== 'basic') return response;
-  if (response.headers.get('cache-control')?.includes('no-store')) return response;
+  if (!isStorable(response)) return response;
   const copy = response.clone();
   try {
     await (await openCache()).put(keyOf(request), copy);

@@ -10,7 +10,7 @@ interface Answering {
 }
 
 /** Runs the service worker in this process and requests a page from it. */
-async function ask(path: string, caches: object): Promise<string> {
+async function ask(path: string, caches: object, headers = {}): Promise<string> {
   const handlers = new Map<string, (event: Answering) => void>();
   const self = {
     location: { origin },
@@ -22,7 +22,7 @@ async function ask(path: string, caches: object): Promise<string> {
   new Function('self', 'caches', 'fetch', source)(self, caches, fetch);
   const answer = await new Promise<Response>((resolve, reject) => {
     const respondWith = (response: Promise<Response>) => response.then(resolve, reject);
-    handlers.get('fetch')?.({ request: new Request(origin + path), respondWith });
+    handlers.get('fetch')?.({ request: new Request(origin + path, { headers }), respondWith });
   });
   return answer.text();
 }
@@ -46,3 +46,11 @@ test.each(['/_astro/grep.abc.js', '/en/'])(
     expect(await ask(path, { open })).toBe('from the network');
   },
 );
+
+test('a refreshed file goes only to the cache, unless that is full', async () => {
+  const stored = [];
+  const put = async (_key, response) => stored.push(await response.text());
+  const refresh = (cache) => ask('/en/', { open: async () => cache }, { 'x-refresh': '1' });
+  expect([await refresh({ put }), stored]).toEqual(['', ['from the network']]);
+  expect(await refresh(full)).toBe('from the network');
+});
