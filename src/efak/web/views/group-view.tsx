@@ -24,7 +24,9 @@ interface Props {
 export function GroupView({ alias, groupId, snapshot, trend }: Props) {
   const path = `/api/clusters/${alias}/groups/${encodeURIComponent(groupId)}`;
   const { data, problem } = useLoad<GroupDetail>(path, snapshot.atMs);
-  const partitions = data.value?.partitions ?? [];
+  const partitions = [...(data.value?.partitions ?? [])].sort(
+    (a, b) => a.topic.localeCompare(b.topic) || a.partition - b.partition,
+  );
   const listed = snapshot.groups.find((each) => each.groupId === groupId);
   const summary = listed ?? data.value;
   const lag = summary && wholeLag(summary);
