@@ -105,7 +105,7 @@ export function clustersSection(figures: ClusterFigures): string[] {
   return [
     '## Three nodes on one machine',
     '',
-    `After a warm-up of ${(warmUpRecordsPerSecond * seconds).toLocaleString('en')} records, the clusters run ${rounds} rounds. While one cluster runs, the others stay up and idle. The unmodified ${tool} producer writes for about ${seconds} s, to ${partitions} partitions with three replicas and min.insync.replicas=2. All log directories are on one disk, and each JVM has a heap of 1 GiB.`,
+    `After a warm-up of ${(warmUpRecordsPerSecond * seconds).toLocaleString('en')} records, the clusters run ${rounds} rounds. While one cluster runs, the others stay up and idle. The unmodified ${tool} producer writes for about ${seconds} s, to ${partitions} partitions with three replicas and min.insync.replicas=2. All log directories are on one disk, and each JVM has a heap of 1 GiB. A JVM that has run for longer may be faster.`,
     '',
     ...comparisonTable({ columns: usual }, measures),
     ...(usual.length < columns.length ? withoutOverlapTable(columns.slice(1)) : []),

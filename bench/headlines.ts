@@ -1,26 +1,42 @@
-import type { SectionName } from './results.ts';
+import type { BenchResults, Conditions, SectionName } from './results.ts';
 import { table } from './tables.ts';
 
-/** `row` is the title of a row in the section's table. Its last cell starts with the ratio. */
-type Headline = readonly [subject: string, SectionName, row: string, better: string];
+/** `row` is the start of a title in the section's table. That row's last cell has the figure. */
+type Headline = readonly [subject: string, SectionName, row: string];
 
 const headlines: readonly Headline[] = [
-  ['a lab with limited links', 'fidelity', '6 partitions, 3 replicas, MB/s', 'closer to 1'],
-  ['one broker on Node', 'brokers', 'librdkafka, acks=all, records/s', 'higher'],
-  ['one broker on Node, against `-Xms1G`', 'brokers', 'peak resident memory, MiB', 'lower'],
-  ['three brokers on Node, overlapping requests', 'clusters', 'acks=all, records/s', 'higher'],
-  ['three brokers on Node', 'clusters', 'acks=all without overlap, records/s', 'higher'],
-  ['10,000 partitions', 'manyPartitions', 'last response to CreateTopics, ms', 'lower'],
-  ['Kafka Streams', 'streams', 'WordCount, lines/s', 'higher'],
-  ['Kafka Connect', 'connect', 'file source, lines/s', 'higher'],
+  ['*Start lab*', 'labStart', 'click to prompt'],
+  ['WordCount in a tab', 'tabStreams', 'a saved edit'],
+  ['a lab with limited links : Apache', 'fidelity', '6 partitions, 3 replicas'],
+  ['one broker on Node : Apache', 'heaps', 'records/s, default'],
+  ['', 'heaps', 'memory, default'],
+  ['', 'heaps', 'memory, smallest'],
+  ['three brokers on Node : Apache', 'clusters', 'acks=all, records/s'],
+  ['', 'clusters', 'acks=all without overlap'],
+  ['Kafka Streams, ours : Apache', 'streams', 'WordCount'],
+  ['Kafka Connect, ours : Apache', 'connect', 'file source'],
 ];
 
-/** Returns the table that opens the report. */
-export function headlineTable(linesOf: (section: SectionName) => readonly string[]): string[] {
-  const rows = headlines.flatMap(([subject, section, title, better]) => {
-    const row = linesOf(section).find((line) => line.includes(`| ${title} |`));
-    const ratio = row?.split('|').at(-2)?.split(',')[0]?.trim() ?? '';
-    return /^\d+\.\d\d/.test(ratio) ? [[subject, title, ratio, better]] : [];
+export function processorOf({ processor }: Conditions): string {
+  return processor.replace(/\(R\)| Processor| @/g, '');
+}
+
+/** Returns the table that opens the report. It leaves out what ran on another processor than its first row. */
+export function headlineTable(
+  measured: BenchResults['measured'],
+  linesOf: (section: SectionName) => readonly string[],
+): string[] {
+  const [first] = headlines.flatMap(([, section]) => measured[section] ?? []);
+  if (first === undefined) return [];
+  const rows = headlines.flatMap(([subject, section, start]) => {
+    if (measured[section]?.processor !== first.processor) return [];
+    const line = linesOf(section).find((each) => each.includes(`| ${start}`)) ?? '';
+    const cells = line.slice(2, -2).split(' | ');
+    const title = cells.find((cell) => cell.startsWith(start));
+    const figure = cells.at(-1)?.split(', ')[0] ?? '';
+    // Without Java, a comparison has no ratio.
+    const isMissing = subject.includes('Apache') && !/^\d+\.\d\d/.test(figure);
+    return title === undefined || isMissing ? [] : [[subject, title, figure]];
   });
-  return rows.length === 0 ? [] : table(['', 'measure', 'Brokerlab : Apache', 'better if'], rows);
+  return table(['', 'measure', processorOf(first)], rows);
 }

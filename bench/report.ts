@@ -4,7 +4,8 @@ import { clustersSection } from './cluster.ts';
 import { connectSection } from './connect.ts';
 import { fidelitySection } from './fidelity/fidelity.ts';
 import { groupsSection } from './groups.ts';
-import { headlineTable } from './headlines.ts';
+import { headlineTable, processorOf } from './headlines.ts';
+import { heapsSection } from './heaps.ts';
 import { lessonEntrySection } from './lesson-entry.ts';
 import { manyPartitionsSection } from './many-partitions.ts';
 import { monitorSearchSection } from './monitor-search.ts';
@@ -30,11 +31,12 @@ import { firstVisitSection, labReturnSection } from './visits.ts';
 /** Writes the text of `docs/PERFORMANCE.md`: the measurements with their conditions, and the ratios. */
 export function toMarkdown(results: BenchResults): string {
   const [machine = []] = Object.values(results.measured).map(machineOf);
+  const loads = Object.values(results.measured).flatMap(({ otherCores }) => otherCores ?? []);
   return [
     '# Performance',
     '',
-    ...headlineTable((name) => sectionOf(results, name, machine)),
-    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine has ${machine.join(', ')}. Brokers and clients share it. Background load is measured before and after each section.`,
+    ...headlineTable(results.measured, (name) => sectionOf(results, name, machine)),
+    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine has ${machine.join(', ')}. Brokers and clients share it. Before and after a section, other programs used at most ${Math.max(0, ...loads).toFixed(2)} cores.`,
     '',
     'Compared programs run alternately, in rounds. A cell such as “5 (4 to 7)” shows the median, the minimum and the maximum. A ratio is inconclusive if its two ranges overlap. As in Kafka’s tools, MB/s means MiB per second.',
     '',
@@ -45,6 +47,7 @@ export function toMarkdown(results: BenchResults): string {
 /** The sections in the order of the report, with their writers. */
 const writers: Readonly<Record<SectionName, (results: BenchResults) => string[]>> = {
   brokers: ({ brokers }) => written(brokers, brokersSection),
+  heaps: ({ heaps }) => written(heaps, heapsSection),
   clusters: ({ clusters }) => written(clusters, clustersSection),
   manyPartitions: ({ manyPartitions }) => written(manyPartitions, manyPartitionsSection),
   groups: ({ groups }) => written(groups, groupsSection),
@@ -90,11 +93,9 @@ function sectionOf(
   if (conditions === undefined) return [];
   const [heading, ...lines] = writers[name](results);
   if (heading === undefined) return [];
-  const { date, otherCores } = conditions;
-  const facts = [`\`npm run bench -- ${name}\``, date];
-  facts.push(conditions.processor.replace(/\(R\)| Processor| @/g, ''));
+  const facts = [`\`npm run bench -- ${name}\``, conditions.date];
+  facts.push(processorOf(conditions));
   facts.push(...machineOf(conditions).filter((fact) => !usualMachine.includes(fact)));
-  if (otherCores !== undefined) facts.push(`background load ${otherCores.toFixed(2)} cores`);
   return [heading, '', `${facts.join(', ')}.`, ...lines];
 }
 

@@ -4,6 +4,7 @@ import type { ClusterFigures } from './cluster.ts';
 import type { ConnectFigures } from './connect.ts';
 import type { FidelityFigures } from './fidelity/fidelity.ts';
 import type { GroupFigures } from './groups.ts';
+import type { HeapFigures } from './heaps.ts';
 import type { LessonEntryFigures } from './lesson-entry.ts';
 import type { ManyPartitionsFigures } from './many-partitions.ts';
 import type { ProducerFigures } from './perf-tools.ts';
@@ -38,6 +39,7 @@ export type SectionName = keyof BenchSections;
 
 export interface BenchSections {
   readonly brokers: BrokerFigures;
+  readonly heaps: HeapFigures | { readonly skipped: string };
   readonly clusters: ClusterFigures;
   readonly manyPartitions: ManyPartitionsFigures;
   readonly tools: ToolFigures;

@@ -19,6 +19,7 @@ import { measureConnect } from './connect.ts';
 import { measureEmbedded } from './embedded.ts';
 import { measureFidelity } from './fidelity/fidelity.ts';
 import { measureGroups } from './groups.ts';
+import { measureHeaps } from './heaps.ts';
 import { measureLabStart } from './lab-start.ts';
 import { measureLessonEntry } from './lesson-entry.ts';
 import { measureManyPartitions } from './many-partitions.ts';
@@ -67,6 +68,7 @@ const [tool = ourTool()] = javaTools;
 const resultsFile = join(projectRoot, 'bench', 'results.json');
 const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Name]> } = {
   brokers: () => measureBrokers(launchers, tool, plan),
+  heaps: () => measureHeaps(kafka, isQuick ? plan : { rounds: 3, seconds: 8 }),
   clusters: () => measureClusters(launchers, tool, plan),
   manyPartitions: () => measureManyPartitions(launchers, records / 100, plan),
   tools: () => measureTools([ourTool(), ...javaTools], records, plan),

@@ -1,6 +1,8 @@
 // A first visit on a slow link, and the return to a large lab. EARLIER_SITE names the `dist` of a release to compare.
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { untilLabIsSaved } from '../src/lab/testing/saved-lab.ts';
@@ -49,9 +51,10 @@ export async function measureFirstVisits(): Promise<readonly FirstVisit[]> {
   const earlier = process.env['EARLIER_SITE'];
   const visits: FirstVisit[] = [];
   for (const folder of [undefined, ...(earlier ? [earlier] : [])]) {
-    const server = await listen(createSiteServer({ site: readBuiltSite(folder) }));
+    const site = readBuiltSite(folder);
+    const server = await listen(createSiteServer({ site }));
     visits.push({
-      site: folder === undefined ? 'this release' : 'the earlier release',
+      site: JSON.parse(readFileSync(join(site.folder, '../package.json'), 'utf8')).version,
       startPage: await download(slowLinkTo(server), '/en/', () => pause(lookingMs)),
       firstBroker: await download(slowLinkTo(server), lesson, async (page) => {
         await page.getByRole('button', { name: 'Start lab' }).first().click();

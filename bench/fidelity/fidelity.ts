@@ -114,7 +114,13 @@ export function fidelitySection(figures: FidelityFigures): string[] {
         return values ? withRange(values) + factor : '';
       });
       return cells.some(Boolean)
-        ? [[index === 0 ? name : '', title, ...shown, ratios.join(', ')]]
+        ? [
+            [
+              index === 0 ? `*${name}*: ${title}` : title.replace(/^the same/, '…'),
+              ...shown,
+              ratios.join(', '),
+            ],
+          ]
         : [];
     }),
   );
@@ -122,10 +128,10 @@ export function fidelitySection(figures: FidelityFigures): string[] {
   return [
     '## A lab and Apache Kafka behind the same limits',
     '',
-    `Three brokers have 40 Mbit/s each way, except in *server* (no limit) and *tuned* (the lesson’s). Each Kafka is driven by its own tools, once, by default with \`acks=all\`. Apache Kafka runs in network namespaces with \`tc tbf\`, CUBIC and delayed IP packets. Distant means 20 ms each way. *server* and *acks* show a run’s second 5 s, and the producers of *guides* their first. Where a row has factors, the last column compares those. \`fidelity:links:tab\` runs one experiment in one place (\`kafka\`, \`tab\` or \`http\`). The background load was ${withRange(loads)} cores.`,
+    `Three brokers have 40 Mbit/s each way, except in *server* (no limit) and *tuned* (the lesson’s). Each Kafka is driven by its own tools, once, by default with \`acks=all\`. Apache Kafka runs in network namespaces with \`tc tbf\`, CUBIC and delayed IP packets. Distant means 20 ms each way. *server* and *acks* show a run’s second 5 s, and the producers of *guides* their first. Where a row has factors, the last column compares those. The background load was ${withRange(loads)} cores.`,
     '',
     ...table(
-      ['experiment', '', 'Apache Kafka 3.8.0', 'tab', 'tab on plain http', 'tabs : Kafka'],
+      ['experiment', 'Apache Kafka 3.8.0', 'tab', 'tab on plain http', 'tabs : Kafka'],
       rows,
     ),
   ];

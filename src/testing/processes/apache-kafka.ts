@@ -37,7 +37,7 @@ const release4: Release = {
   ],
 };
 /** The JVM options of `kafka-server-start.sh` and `kafka-run-class.sh` in Kafka 3.8.0. */
-const brokerHeap = ['-Xmx1G', '-Xms1G'];
+const brokerHeap = (mebibytes = 1024): string[] => [`-Xmx${mebibytes}M`, `-Xms${mebibytes}M`];
 const performanceOptions = [
   ...['-server', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
   ...['-XX:InitiatingHeapOccupancyPercent=35', '-XX:+ExplicitGCInvokesConcurrent'],
@@ -72,8 +72,8 @@ export interface ApacheKafka {
   output(mainClass: string, args: readonly string[], options?: RunOptions): string;
   /** Returns the arguments with which `run` starts `java`. */
   javaArguments(mainClass: string, args: readonly string[]): readonly string[];
-  /** Starts a main class with the broker's heap size. */
-  start(mainClass: string, args: readonly string[]): ChildProcess;
+  /** Starts a main class, by default with the broker's heap size. */
+  start(mainClass: string, args: readonly string[], heapMib?: number): ChildProcess;
 }
 
 export class ApacheKafkaError extends Error {
@@ -110,8 +110,8 @@ function find(release: Release, options: { fetch: boolean }): ApacheKafka | { re
     run: (...call) => runJava(release, ...call),
     output: (...call) => outputOfJava(release, ...call),
     javaArguments: (mainClass, args) => [...javaArgs(release), toolHeap, mainClass, ...args],
-    start: (mainClass, args) =>
-      spawn('java', [...javaArgs(release), ...brokerHeap, mainClass, ...args]),
+    start: (mainClass, args, heapMib) =>
+      spawn('java', [...javaArgs(release), ...brokerHeap(heapMib), mainClass, ...args]),
   };
 }
 

@@ -44,12 +44,12 @@ export function brokerlabIn(home: string): BrokerLauncher {
 
 export const brokerlab: BrokerLauncher = brokerlabIn(kafkaHome);
 
-export function apacheKafkaLauncher(kafka: ApacheKafka): BrokerLauncher {
+export function apacheKafkaLauncher(kafka: ApacheKafka, heapMib?: number): BrokerLauncher {
   return {
     name: 'Apache Kafka 3.8.0',
     format: (config) =>
       kafka.run('kafka.tools.StorageTool', ['format', '-t', clusterId, '-c', config]),
-    start: (config) => kafka.start('kafka.Kafka', [config]),
+    start: (config) => kafka.start('kafka.Kafka', [config], heapMib),
   };
 }
 
