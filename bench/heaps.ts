@@ -21,7 +21,7 @@ export interface HeapFigures extends Plan {
   readonly columns: readonly { readonly name: string; readonly turns: readonly Turn[] }[];
 }
 
-const heapsMib = [1024, 256, 128];
+const heapsMib = [1024, 256, 128, 64];
 /** The default of 128 MiB would not fit. */
 const smallCleaner = { 'log.cleaner.dedupe.buffer.size': String(2 ** 21) };
 const keptPercent = 90;
