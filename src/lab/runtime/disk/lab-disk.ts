@@ -130,7 +130,7 @@ export class LabDisk {
   givePage(page: Uint8Array<ArrayBuffer>): void {
     this.#residentBytes -= page.length;
     assert(this.#residentBytes >= 0, 'no page is given back twice');
-    if (page.length < pageBytes) return;
+    if (page.length !== pageBytes) return;
     this.#sparePages.push(page);
     this.#freeSparesLater();
   }
