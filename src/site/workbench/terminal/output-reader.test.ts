@@ -1,6 +1,6 @@
 import xterm from '@xterm/xterm';
 import { expect, test } from 'vitest';
-import { OutputReader } from './output-reader.ts';
+import { markCommand, OutputReader } from './output-reader.ts';
 
 test.each([
   ['nothing', ''],
@@ -22,4 +22,15 @@ test.each([
   expect(reads.map(({ scrolled }) => scrolled).join('') + reads.at(-1)?.visible).toBe(
     'a\nb\na line that wraps\nc\nd\ne\nf\ng',
   );
+});
+
+test('a first read includes a command that began after the sharing, and nothing older', async () => {
+  const terminal = new xterm.Terminal({ rows: 2, convertEol: true, allowProposedApi: true });
+  const write = (text) => new Promise<void>((resolve) => terminal.write(text, resolve));
+  const earlier = new OutputReader();
+  await write('private\n$ seq 3\n');
+  markCommand(terminal);
+  await write('1\n2\n3');
+  expect(earlier.read(terminal).scrolled).toBe('$ seq 3\n1\n');
+  expect(new OutputReader().read(terminal).scrolled).toBe('');
 });

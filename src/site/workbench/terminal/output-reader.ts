@@ -17,9 +17,21 @@ interface LastRead {
   readonly visible: string;
 }
 
-/** Reads the text of terminals piece by piece. It never returns what had scrolled away before a terminal's first read. */
+const lastCommands = new WeakMap<Terminal, { readonly row: IMarker; readonly atMs: number }>();
+
+/** Call it when a command starts. The cursor is then below the command's line. */
+export function markCommand(terminal: Terminal): void {
+  lastCommands.get(terminal)?.row.dispose();
+  lastCommands.set(terminal, { row: terminal.registerMarker(-1), atMs: performance.now() });
+}
+
+/**
+ * Reads the text of terminals piece by piece. Of what had scrolled away before a terminal's first read, it returns only
+ * the last command, and only if that is newer than the reader.
+ */
 export class OutputReader {
   readonly #last = new WeakMap<Terminal, LastRead>();
+  readonly #sinceMs = performance.now();
 
   read(terminal: Terminal): TerminalOutput {
     const { type, baseY, cursorY } = terminal.buffer.active;
@@ -27,7 +39,9 @@ export class OutputReader {
       return { scrolled: '', visible: joined(printedLines(terminal)).trimEnd() };
     const last = this.#last.get(terminal);
     const erased = last?.top.isDisposed ? `${last.visible}\n` : '';
-    const from = last ? firstUnreadRow(last) : baseY;
+    const from = last
+      ? firstUnreadRow(last)
+      : Math.min(baseY, this.#newCommandRow(terminal) ?? baseY);
     const lines = printedLines(terminal, from);
     const inView = lines.filter(({ lastRow }) => lastRow >= baseY);
     const visible = joined(inView).trimEnd();
@@ -42,6 +56,11 @@ export class OutputReader {
       visible,
     });
     return { scrolled: erased + joined(lines.filter(({ lastRow }) => lastRow < baseY)), visible };
+  }
+
+  #newCommandRow(terminal: Terminal): number | undefined {
+    const { row, atMs = 0 } = lastCommands.get(terminal) ?? {};
+    return row && row.line >= 0 && this.#sinceMs < atMs ? row.line : undefined;
   }
 }
 

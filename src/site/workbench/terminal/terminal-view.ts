@@ -10,7 +10,7 @@ import type { EditHow, OutputMark } from '../running-lab.ts';
 import type { SavedScreen } from '../saving/saved-screens.ts';
 import { hasFailed, isCrash } from './exit-status.ts';
 import { OutputMarks } from './output-marks.ts';
-import type { OutputReader } from './output-reader.ts';
+import { markCommand, type OutputReader } from './output-reader.ts';
 import { printedLines } from './printed-lines.ts';
 import { isRestartable } from './restartable.ts';
 import { ctrlC, ShellWatch } from './shell-watch.ts';
@@ -90,7 +90,10 @@ export class TerminalView {
     this.#terminal.loadAddon(this.#size);
     this.#marks = new OutputMarks(this.#terminal);
     this.#terminal.parser.registerOscHandler(777, (data) => this.#onOsc(data));
-    this.#terminal.parser.registerOscHandler(133, (data) => this.shell.read(data));
+    this.#terminal.parser.registerOscHandler(133, (data) => {
+      if (data.startsWith('C')) markCommand(this.#terminal);
+      return this.shell.read(data);
+    });
     connectKeys(this.#terminal, () => this.openSearch());
     connectInputMethod(this.#terminal, this.element);
     connectTouchScroll(this.#terminal, this.element);
