@@ -83,6 +83,9 @@ async function problemOf(page, facts) {
   if (inPane === 'preview') await logIn(root);
   const marked = root.locator('[data-pointed-at]', { hasText: text });
   const count = await marked.count();
+  // The pane lists a routine request only after the reader has chosen its API.
+  if (inPane === 'frames' && count === 0)
+    await pane.getByRole('combobox').first().selectOption(text.replace(/ .*/, ''));
   if (!isExpected(count, lines)) return `matches ${count} parts of ${inPane}, not ${lines}`;
   return (await isAnyInView(marked)) ? undefined : 'is not in view';
 }

@@ -30,10 +30,14 @@ export async function readStep(page, lessonId, stepId) {
   const { lab } = readLab({ root, id: lessonId });
   const edits = handwork(lab, stepId, lines);
   const isJava = page.url().includes('code=java');
-  for (const edit of edits) await doByHand(page, lab, isJava ? commandInJava(edit) : edit);
   for (const fold of await step.locator('details:has(lab-command) > summary').all())
     await fold.click();
-  problems.push(...(await runCommands(step, commands, edits.length > 0)));
+  // A file in an archive can be edited only once it is unpacked.
+  const editAt = 1 + lines.findIndex((line) => line.startsWith('tar '));
+  const numbered = [...commands.entries()];
+  problems.push(...(await runCommands(step, numbered.slice(0, editAt), false)));
+  for (const edit of edits) await doByHand(page, lab, isJava ? commandInJava(edit) : edit);
+  problems.push(...(await runCommands(step, numbered.slice(editAt), edits.length > 0)));
   const result = await checkStep(step, lab.steps[stepId].ways);
   if (problems.length > 0) throw new Error(problems.join('\n        '));
   return result;
@@ -74,9 +78,9 @@ async function checkStep(step, ways) {
 }
 
 /** Runs a step's commands, each with all its suggested values. Returns the problems of their badges and marks. */
-async function runCommands(step, commands, isRepaired) {
+async function runCommands(step, numbered, isRepaired) {
   const problems = [];
-  for (const [at, command] of commands.entries()) {
+  for (const [at, command] of numbered) {
     const values = await command.locator('[type=radio]').all();
     let line = '';
     for (const value of values.length === 0 ? [undefined] : values) {
@@ -84,6 +88,7 @@ async function runCommands(step, commands, isRepaired) {
       line = await command.locator('code').textContent();
       await runCommand(command, line);
     }
+    await pause(1_000 * Number(await command.getAttribute('data-wait-s')));
     problems.push(
       await problemOfBadge(command, line, isRepaired),
       ...(await problemsOfMarks(step, at)),
