@@ -1,12 +1,14 @@
 import type { BenchResults, Conditions, SectionName } from './results.ts';
 import { table } from './tables.ts';
 
-/** `row` is the start of a title in the section's table. That row's last cell has the figure. */
-type Headline = readonly [subject: string, SectionName, row: string];
+/** `row` is the start of a title in the section's table. That row has the figure, by default in its last cell. */
+type Headline = readonly [subject: string, SectionName, row: string, column?: number];
 
 const headlines: readonly Headline[] = [
   ['*Start lab*', 'labStart', 'click to prompt'],
   ['WordCount in a tab', 'tabStreams', 'a saved edit'],
+  ['the performance test in a tab, records/s', 'tabDisk', 'localhost', 1],
+  ['', 'tabDisk', 'plain http', 1],
   ['a lab with limited links : Apache', 'fidelity', '6 partitions, 3 replicas'],
   ['one broker on Node : Apache', 'heaps', 'records/s, default'],
   ['', 'heaps', 'memory, default'],
@@ -28,12 +30,12 @@ export function headlineTable(
 ): string[] {
   const [first] = headlines.flatMap(([, section]) => measured[section] ?? []);
   if (first === undefined) return [];
-  const rows = headlines.flatMap(([subject, section, start]) => {
+  const rows = headlines.flatMap(([subject, section, start, column = -1]) => {
     if (measured[section]?.processor !== first.processor) return [];
     const line = linesOf(section).find((each) => each.includes(`| ${start}`)) ?? '';
     const cells = line.slice(2, -2).split(' | ');
     const title = cells.find((cell) => cell.startsWith(start));
-    const figure = cells.at(-1)?.split(', ')[0] ?? '';
+    const figure = cells.at(column)?.split(', ')[0] ?? '';
     // Without Java, a comparison has no ratio.
     const isMissing = subject.includes('Apache') && !/^\d+\.\d\d/.test(figure);
     return title === undefined || isMissing ? [] : [[subject, title, figure]];

@@ -1,6 +1,6 @@
 // The report's sections on labs in a browser.
 import type { BenchResults, LabGrowth, LabStartFigures, RepeatedRuns } from './results.ts';
-import { table } from './tables.ts';
+import { medianOf, table } from './tables.ts';
 import { formatRatio, withRange } from './turns.ts';
 
 export function tabSection(results: BenchResults): string[] {
@@ -18,31 +18,20 @@ export function tabSection(results: BenchResults): string[] {
 }
 
 export function tabDiskSection(places: readonly RepeatedRuns[]): string[] {
-  const { idle, start } = places.find((place) => place.idle) ?? {};
+  const single = places.filter((place) => !place.idle);
+  const clusters = places.filter((place) => place.idle);
+  const { idle, start } = clusters[0] ?? {};
   return [
     '## Five performance tests in one lab',
     '',
     'The producer test runs five times on one topic, alternating between Node and a tab with the Performance pane open. Then the consumer test reads all records; its rate is `fetch.MB.sec`, because only the lab delays a new group by 3 s. One broker gets 1,000,000 records per run with acks=1. Three nodes get 200,000, with three replicas. Chromium has an ordinary profile. Its growth is the peak of the proportional set size of all its processes, sampled every second, minus the size before the lab starts.',
     '',
     ...table(
+      ['where', 'records/s', 'tab : Node', 'read, MB/s', 'tab : Node', 'browser grows by, MB'],
       [
-        'where',
-        'tab, records/s',
-        'Node, records/s',
-        'tab : Node',
-        'read, MB/s',
-        'read, tab : Node',
-        'browser grows by, MB',
+        ...rowsBesideNode('one broker', single),
+        ...rowsBesideNode('three nodes, acks=all', clusters),
       ],
-      places.map(({ place, written, read, grownBytes }) => [
-        place,
-        withRange(written.tab),
-        withRange(written.node),
-        formatRatio(written.tab, written.node),
-        read.tab.toFixed(0),
-        (read.tab / read.node).toFixed(2),
-        megabytes(grownBytes),
-      ]),
     ),
     ...table(
       ['an idle lab with three nodes and an open step', 'browser'],
@@ -54,6 +43,24 @@ export function tabDiskSection(places: readonly RepeatedRuns[]): string[] {
         : [],
     ),
     ...(start === undefined ? [] : labGrowthRows(start)),
+  ];
+}
+
+/** Node does the same work beside each of these tabs, so all its runs form one row. */
+function rowsBesideNode(cluster: string, places: readonly RepeatedRuns[]): string[][] {
+  if (places.length === 0) return [];
+  const writtenOnNode = places.flatMap(({ written }) => written.node);
+  const readOnNode = medianOf(places.map(({ read }) => read.node));
+  return [
+    ...places.map(({ place, written, read, grownBytes }) => [
+      place,
+      withRange(written.tab),
+      formatRatio(written.tab, writtenOnNode),
+      read.tab.toFixed(0),
+      (read.tab / readOnNode).toFixed(2),
+      megabytes(grownBytes),
+    ]),
+    [`Node, ${cluster}`, withRange(writtenOnNode), '', readOnNode.toFixed(0), '', ''],
   ];
 }
 
