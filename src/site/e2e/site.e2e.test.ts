@@ -102,6 +102,16 @@ test('a lesson shows its ticks in the header and at its end, and leads to the ot
   await context.close();
 });
 
+test('the course menu marks a lesson whose steps have all passed', async () => {
+  const { page } = await openWithSteps(['broker', 'topic', 'first-run', 'steady', 'task']);
+  await page.goto(`${site.origin}/en/00-start/01-first-message/`);
+  await page.click('[data-site-menu] summary');
+  const done = page.locator('[data-site-menu] [data-passed][title=done]');
+  await expect
+    .poll(() => done.evaluateAll((links) => links.map(({ dataset }) => dataset.lesson)))
+    .toEqual([lessonId]);
+});
+
 describe('search', () => {
   test('finds lessons, terms, commands and settings in Chinese, by keyboard, on plain http', async () => {
     const { page, context, errors } = await site.open(`${site.insecureOrigin}/zh/glossary/`);

@@ -36,11 +36,20 @@ function connectMenu(menu: HTMLDetailsElement): void {
 }
 
 async function showTicks(menu: HTMLElement): Promise<void> {
-  const { markLessons, readStandings } = await import('../lesson/outline.ts');
-  markLessons(await readStandings());
+  const { readStanding } = await import('../lesson/outline.ts');
   const done = menu.querySelector('nav')?.dataset['done'] ?? '';
-  for (const link of menu.querySelectorAll<HTMLElement>('[data-lesson]'))
-    link.title = link.hasAttribute('data-passed') ? done : '';
+  const mark = async (link: HTMLElement): Promise<void> => {
+    const { lesson = '', hash = '', steps, formerSteps = '{}' } = link.dataset;
+    const { isDone } = await readStanding({
+      id: lesson,
+      contentHash: hash,
+      formerSteps: JSON.parse(formerSteps),
+      steps: steps ? steps.split(' ').map((id) => ({ id })) : [],
+    });
+    link.toggleAttribute('data-passed', isDone);
+    link.title = isDone ? done : '';
+  };
+  await Promise.all([...menu.querySelectorAll<HTMLElement>('[data-lesson]')].map(mark));
 }
 
 function connectSearch(): void {

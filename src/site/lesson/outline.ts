@@ -30,13 +30,17 @@ export function readOutline(): readonly OutlinedLesson[] {
 /** Returns how far the learner is in each lesson. */
 export function readStandings(): Promise<readonly LessonStanding[]> {
   return Promise.all(
-    readOutline().map(async (lesson) => {
-      const ticks = passedSteps(await readProgress(lesson), lesson.formerSteps);
-      const passed = new Set(lesson.steps.map(({ id }) => id).filter((id) => ticks.has(id)));
-      const isBegun = passed.size > 0 || readItem(storageName(`opened:${lesson.id}`)) === 'yes';
-      return { ...lesson, passed, isDone: isBegun && passed.size === lesson.steps.length };
-    }),
+    readOutline().map(async (lesson) => ({ ...lesson, ...(await readStanding(lesson)) })),
   );
+}
+
+export async function readStanding(
+  lesson: LessonVersion & Pick<OutlinedLesson, 'formerSteps' | 'steps'>,
+): Promise<Pick<LessonStanding, 'passed' | 'isDone'>> {
+  const ticks = passedSteps(await readProgress(lesson), lesson.formerSteps);
+  const passed = new Set(lesson.steps.map(({ id }) => id).filter((id) => ticks.has(id)));
+  const isBegun = passed.size > 0 || readItem(storageName(`opened:${lesson.id}`)) === 'yes';
+  return { passed, isDone: isBegun && passed.size === lesson.steps.length };
 }
 
 /** Returns the lessons of a route in its order. If the course has no such route, returns all but the electives. */
