@@ -60,7 +60,10 @@ function readMark(mark) {
   const command = commands[commandIndex];
   const hasEnded =
     command?.querySelector('.run-badge:not([data-state=running])') instanceof Element;
-  return { ...mark.dataset, commandIndex, hasEnded, place: { ...command?.dataset } };
+  const namedBefore = [...mark.parentElement.querySelectorAll('code')]
+    .filter((each) => each.compareDocumentPosition(mark) === Node.DOCUMENT_POSITION_FOLLOWING)
+    .map(({ textContent }) => textContent);
+  return { ...mark.dataset, commandIndex, hasEnded, namedBefore, place: { ...command?.dataset } };
 }
 
 async function settled(look, limitMs) {
@@ -83,9 +86,9 @@ async function problemOf(page, facts) {
   if (inPane === 'preview') await logIn(root);
   const marked = root.locator('[data-pointed-at]', { hasText: text });
   const count = await marked.count();
-  // The pane lists a routine request only after the reader has chosen its API.
-  if (inPane === 'frames' && count === 0)
-    await pane.getByRole('combobox').first().selectOption(text.replace(/ .*/, ''));
+  // The pane lists a routine request only after the reader has chosen its API, as the text says.
+  const api = inPane === 'frames' && facts.namedBefore.find((name) => text.startsWith(`${name} `));
+  if (api && count === 0) await pane.getByRole('combobox').first().selectOption(api);
   if (!isExpected(count, lines)) return `matches ${count} parts of ${inPane}, not ${lines}`;
   return (await isAnyInView(marked)) ? undefined : 'is not in view';
 }
