@@ -53,7 +53,7 @@ export async function* takeDetour(
 }
 
 /** Reloads the page, accepts its offer to restart the commands, and waits as its message says. */
-async function reload(page: Page): Promise<void> {
+export async function reload(page: Page): Promise<void> {
   await untilLabIsSaved(page);
   await page.reload();
   await page.evaluate('lab.start()');

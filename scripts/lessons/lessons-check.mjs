@@ -14,6 +14,7 @@
 // `--small` reads in a window of 1093 × 520, which is a small laptop at 125 %.
 // `--detours` follows the text after Show me and after a reload. No region may change its size.
 // `--java` chooses Java where a lesson offers it. The ways are written for TypeScript, so it leaves them out.
+// `--begun-in=DIST` does the first half of a lesson on the built site of an earlier release, and then follows the text.
 // `--jobs=N` checks N lessons side by side. Only one of them writes at full speed.
 
 import { unknownName } from '../../src/base/nearest-name.ts';
@@ -36,6 +37,7 @@ import { detoursOf, takeDetour } from './lesson-detours.ts';
 import { desktop, takePictures } from './lesson-pictures.mjs';
 import { readStep } from './lesson-reader.mjs';
 import { LessonReport } from './lesson-report.mjs';
+import { finishAfterUpgrade } from './lesson-upgrade.ts';
 import { phone, tapStep } from './phone-learner.mjs';
 import { goToStep, measureSteps } from './step-layout.mjs';
 
@@ -57,23 +59,22 @@ const isJava = process.argv.includes('--java');
 const hasWays = !isJava && !process.argv.includes('--no-ways') && !isText && !hasPictures;
 const jobs = Number(process.argv.find((flag) => flag.startsWith('--jobs='))?.split('=')[1] ?? 1);
 const except = process.argv.find((flag) => flag.startsWith('--except='))?.split('=')[1];
+const begunIn = process.argv.find((flag) => flag.startsWith('--begun-in='))?.split('=')[1];
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 
 const ofChromium = process.argv.find((flag) =>
-  /^--(text|detours|clumsy|screenshots|plain-http|webcontainer|layout|phone|small|jobs)/.test(flag),
+  /^--(text|detours|clumsy|screenshots|plain-http|webcontainer|layout|phone|small|jobs|begun)/.test(
+    flag,
+  ),
 );
 if (!isChromium && ofChromium !== undefined) fail(`${ofChromium} needs Chromium.`);
 if (!Number.isInteger(jobs) || jobs < 1) fail('--jobs takes a whole number from 1.');
 refuseUnknownWords();
 if (isChromium) run(process.execPath, ['scripts/require-chromium.ts']);
 // A learner who leaves the page also visits others.
-const site = readBuiltSite(buildLessonsIfNeeded(isLeft ? [] : words));
-const server = createSiteServer({ site, classServers });
-const port = await listenLocally(server);
-// Without these files, pages do not store the whole course for offline use in each new profile.
-server.prependListener('request', (request) => {
-  if (['/prefetch.json', '/offline.js'].includes(request.url ?? '')) request.url = '/missing';
-});
+const current = serve(buildLessonsIfNeeded(isLeft ? [] : words));
+const earlier = begunIn && serve(begunIn);
+const port = await listenLocally(current.server);
 const origin = `http://${isPlainHttp ? 'lab.test' : 'localhost'}:${port}`;
 const browser = await launchBrowser(process.argv);
 const lessons = await (await fetch(`http://127.0.0.1:${port}/lessons.json`)).json();
@@ -100,9 +101,19 @@ await Promise.all([
 ]);
 await checkEach(alone);
 await browser.close();
-server.close();
+current.server.close();
 console.log(`${totals.passed} steps passed, ${totals.failed} failed`);
 process.exit(totals.failed === 0 ? 0 : 1);
+
+function serve(directory) {
+  const site = readBuiltSite(directory);
+  const server = createSiteServer({ site, classServers });
+  // Without these files, pages do not store the whole course for offline use in each new profile.
+  server.prependListener('request', (request) => {
+    if (['/prefetch.json', '/offline.js'].includes(request.url ?? '')) request.url = '/missing';
+  });
+  return { site, server };
+}
 
 /** Ends the run before its build if a word names no lesson. */
 function refuseUnknownWords() {
@@ -145,7 +156,7 @@ async function checkLesson(lesson, report) {
   const errors = [];
   if (isChromium) page.on('pageerror', (error) => errors.push(error.message));
   try {
-    report.print(`  lab started in ${Math.round(await startLab(page, lesson))} ms`);
+    if (!earlier) report.print(`  lab started in ${Math.round(await startLab(page, lesson))} ms`);
     let startedAtMs = performance.now();
     const proofs = proofsOf(page, lesson, report);
     for await (const { name, problem } of proofs) {
@@ -188,6 +199,7 @@ async function leaveLesson(lesson, report) {
 }
 
 function proofsOf(page, lesson, report) {
+  if (earlier) return finishAfterUpgrade(page, lesson, { earlier, current });
   if (clumsy) return doClumsily(page, lesson, seed);
   return lesson.detour ? takeDetour(page, lesson, lesson.detour) : proveSteps(page, lesson, report);
 }
