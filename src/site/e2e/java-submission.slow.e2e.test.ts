@@ -18,6 +18,7 @@ test('a step that has passed in Java is re-checked in Java, after a switch back 
   const ada = await pages.join('Ada', '04-streams/04-wordcount-processor');
   const choose = async (name: string) => {
     await ada.getByRole('button', { name, exact: true }).click();
+    await ada.waitForURL(({ search }) => search === `?code=${name.toLowerCase()}`);
     await ada.getByRole('button', { name, pressed: true }).waitFor();
     await ada.evaluate('lab.start()');
   };

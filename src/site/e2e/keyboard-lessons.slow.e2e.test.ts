@@ -39,7 +39,8 @@ class Learner {
     const commands = await this.step.locator('lab-command:not(details *)').all();
     for (const command of commands.slice(start, end)) {
       await this.press(command.locator('[data-action="run"]'));
-      const isEndless = (await command.getAttribute('data-terminal')) !== '1';
+      const isLimited = (await command.locator('code').textContent()).includes('--max-messages');
+      const isEndless = !isLimited && (await command.getAttribute('data-terminal')) !== '1';
       const state = isEndless ? ':not([data-state=waiting])' : '[data-state=passed]';
       await command.locator(`.run-badge${state}`).waitFor({ timeout: 150_000 });
     }
