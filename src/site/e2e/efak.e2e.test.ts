@@ -81,3 +81,33 @@ test.each([
     [],
   );
 });
+
+test.each([false, true])(
+  'on a phone, the button and the back gesture close the sheet after any preview (class: %s)',
+  async (isClass) => {
+    const site = await openSite({ isClass });
+    onTestFinished(() => site.close());
+    const path = '/en/01-performance/01-first-run/';
+    const { page } = await site.open(path, { viewport: { width: 390, height: 844 } });
+    const server = `require('http').createServer((request, response) => {
+      response.setHeader('content-type', 'text/html');
+      response.end('<a href=' + request.url + 'x>' + request.url + '</a>');
+    }).listen(8080)`;
+    await page.evaluate((line) => lab.exec(line), `node -e "${server}" > /dev/null 2>&1 &`);
+    const preview = page.frameLocator('.preview iframe');
+    const ways = {
+      button: () => page.getByRole('button', { name: 'Back to the text' }).click(),
+      gesture: () => page.evaluate('history.back()'),
+    };
+    for (const [name, close] of Object.entries(ways)) {
+      await page.locator('.site-bar [data-action="open-lab"]').click();
+      await page.evaluate((url) => lab.openPage(url), `http://worker1:8080/${name}`);
+      await preview.getByRole('link', { name: `/${name}`, exact: true }).click();
+      await preview.getByRole('link', { name: `/${name}x` }).waitFor();
+      await close();
+      await page.locator('.lab').waitFor({ state: 'hidden' });
+      await page.waitForFunction('!history.state.isForSheet');
+    }
+    expect(page.url()).toContain(path);
+  },
+);

@@ -35,8 +35,10 @@ export function openLab(): void {
 }
 
 export function closeLab(): void {
+  if (!isLabOpen()) return;
+  // The history responds later, and a previewed page may have added entries of its own.
+  show(false);
   if (isSheet.matches && entryState()?.isForSheet) history.back();
-  else show(false);
 }
 
 export function followHistory(): void {

@@ -6,8 +6,9 @@ export function connectSwitchKey(lab: HTMLElement): void {
   const text = document.querySelector('main');
   const toText = () => {
     const step = document.querySelector('lesson-step[data-current]')?.parentElement ?? text;
-    focusText([...(step?.querySelectorAll<HTMLElement>('a, button') ?? [])]);
+    // While the sheet is open, the focus would scroll its target above it, out of the window.
     if (coversText()) closeLab();
+    focusText([...(step?.querySelectorAll<HTMLElement>('a, button') ?? [])]);
   };
   const toLab = () => {
     openLab();

@@ -56,8 +56,23 @@ export class PreviewFrame {
     const [text, isForbidden] = await Promise.all([loading, isInlineForbidden()]);
     if (loading !== this.#loading) return;
     this.#text = text;
-    if (isForbidden) this.element.src = siteUrl('preview.html');
-    else this.element.srcdoc = text;
+    this.#load(isForbidden ? { src: siteUrl('preview.html') } : { srcdoc: text });
+  }
+
+  /**
+   * Changes the source while the frame is out of the document. Otherwise each page would add an entry to the tab's
+   * history, and *Back* would turn the preview's pages instead of closing a phone's sheet.
+   */
+  #load(source: { readonly src: string } | { readonly srcdoc: string }): void {
+    const { element } = this;
+    const { parentNode, nextSibling, ownerDocument } = element;
+    const hadFocus = ownerDocument.activeElement === element;
+    element.remove();
+    // It would take precedence over `src`.
+    element.removeAttribute('srcdoc');
+    Object.assign(element, source);
+    parentNode?.insertBefore(element, nextSibling);
+    if (hadFocus) element.focus({ preventScroll: true });
   }
 
   /** Outlines the parts of the page that contain a text. Resolves with their number. */
