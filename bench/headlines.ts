@@ -4,20 +4,23 @@ import { table } from './tables.ts';
 /** `row` is the start of a title in the section's table. That row has the figure, by default in its last cell. */
 type Headline = readonly [subject: string, SectionName, row: string, column?: number];
 
-const headlines: readonly Headline[] = [
+const ofLab: readonly Headline[] = [
   ['*Start lab*', 'labStart', 'click to prompt'],
   ['WordCount in a tab', 'tabStreams', 'a saved edit'],
   ['the performance test in a tab, records/s', 'tabDisk', 'localhost', 1],
   ['', 'tabDisk', 'plain http', 1],
-  ['a lab with limited links : Apache', 'fidelity', '6 partitions, 3 replicas'],
-  ['one broker on Node : Apache', 'heaps', 'records/s, default'],
+];
+const besideApache: readonly Headline[] = [
+  ['a lab with limited links', 'fidelity', '6 partitions, 1 replica'],
+  ['one broker on Node', 'heaps', 'records/s, default'],
   ['', 'heaps', 'memory, default'],
   ['', 'heaps', 'memory, smallest'],
-  ['three brokers on Node : Apache', 'clusters', 'acks=all, records/s'],
+  ['three brokers on Node', 'clusters', 'acks=all, records/s'],
   ['', 'clusters', 'acks=all without overlap'],
-  ['Kafka Streams, ours : Apache', 'streams', 'WordCount'],
-  ['Kafka Connect, ours : Apache', 'connect', 'file source'],
+  ['Kafka Streams', 'streams', 'WordCount'],
+  ['Kafka Connect', 'connect', 'file source'],
 ];
+const headlines = [...ofLab, ...besideApache];
 
 export function processorOf({ processor }: Conditions): string {
   return processor.replace(/\(R\)| Processor| @/g, '');
@@ -30,15 +33,21 @@ export function headlineTable(
 ): string[] {
   const [first] = headlines.flatMap(([, section]) => measured[section] ?? []);
   if (first === undefined) return [];
-  const rows = headlines.flatMap(([subject, section, start, column = -1]) => {
+  const rows = headlines.flatMap((headline) => {
+    const [subject, section, start, column = -1] = headline;
     if (measured[section]?.processor !== first.processor) return [];
     const line = linesOf(section).find((each) => each.includes(`| ${start}`)) ?? '';
     const cells = line.slice(2, -2).split(' | ');
     const title = cells.find((cell) => cell.startsWith(start));
     const figure = cells.at(column)?.split(', ')[0] ?? '';
+    if (title === undefined) return [];
+    if (ofLab.includes(headline)) return [[subject, title, figure]];
     // Without Java, a comparison has no ratio.
-    const isMissing = subject.includes('Apache') && !/^\d+\.\d\d/.test(figure);
-    return title === undefined || isMissing ? [] : [[subject, title, figure]];
+    return /^\d+\.\d\d/.test(figure) ? [[subject, title, `× ${figure}`]] : [];
   });
-  return table(['', 'measure', processorOf(first)], rows);
+  return [
+    `On one machine (${processorOf(first)}). × is our figure divided by Apache Kafka’s. Brokers and clients share its ${first.cores} cores, so the ratios do not predict those on production servers.`,
+    '',
+    ...table(['subject', 'measure', 'result'], rows),
+  ];
 }

@@ -36,9 +36,9 @@ export function toMarkdown(results: BenchResults): string {
     '# Performance',
     '',
     ...headlineTable(results.measured, (name) => sectionOf(results, name, machine)),
-    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine has ${machine.join(', ')}. Brokers and clients share it. Before and after a section, other programs used at most ${Math.max(0, ...loads).toFixed(2)} cores.`,
+    `\`npm run bench\` writes this page. Unless a section says otherwise, records outside stream processing have 1,024 bytes, and the machine has ${machine.join(', ')}. Before and after a section, other programs used at most ${Math.max(0, ...loads).toFixed(2)} cores.`,
     '',
-    'Compared programs run alternately, in rounds. A cell such as “5 (4 to 7)” shows the median, the minimum and the maximum. A ratio is inconclusive if its two ranges overlap. As in Kafka’s tools, MB/s means MiB per second.',
+    'Compared programs run alternately, in rounds. A cell such as “5 (4 to 7)” shows the median, the minimum and the maximum. A ratio is inconclusive if the ranges overlap. As in Kafka’s tools, MB/s means MiB per second.',
     '',
     ...sectionNames.flatMap((name) => sectionOf(results, name, machine)),
   ].join('\n');

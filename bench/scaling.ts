@@ -1,7 +1,7 @@
 import { BrokerProcess } from '../src/testing/processes/broker-process.ts';
 import { createTopics } from './create-topics.ts';
 import { type PerfTool, produce } from './perf-tools.ts';
-import { table } from './tables.ts';
+import { medianOf, table } from './tables.ts';
 import { withRange } from './turns.ts';
 
 const shapes = [
@@ -49,7 +49,7 @@ export function scalingSection({ tool, records, shapes }: ScalingFigures): strin
     partitions.toLocaleString('en'),
     recordBytes.toLocaleString('en'),
     withRange(recordsPerSecond),
-    withRange(recordsPerSecond.map((rate) => (rate * recordBytes) / 2 ** 20)),
+    ((medianOf(recordsPerSecond) * recordBytes) / 2 ** 20).toFixed(1),
   ]);
   return [
     '## How the cost grows',

@@ -33,16 +33,7 @@ export function tabDiskSection(places: readonly RepeatedRuns[]): string[] {
         ...rowsBesideNode('three nodes, acks=all', clusters),
       ],
     ),
-    ...table(
-      ['an idle lab with three nodes and an open step', 'browser'],
-      idle
-        ? [
-            ['CPU, cores', idle.cores.toFixed(3)],
-            ['memory, MB', megabytes(idle.bytes)],
-          ]
-        : [],
-    ),
-    ...(start === undefined ? [] : labGrowthRows(start)),
+    ...(idle && start ? idleLabTable(idle, start) : []),
   ];
 }
 
@@ -64,16 +55,18 @@ function rowsBesideNode(cluster: string, places: readonly RepeatedRuns[]): strin
   ];
 }
 
-function labGrowthRows({ peakBytes, idleBytes, hiddenCores }: LabGrowth): string[] {
+function idleLabTable(idle: NonNullable<RepeatedRuns['idle']>, start: LabGrowth): string[] {
   return [
-    'The same lab starts in a new browser, 30 s after its page has loaded, and is then hidden. As above, the CPU is measured for 15 s, after a wait of 15 s.',
+    'CPU is measured for 15 s, after a wait of 15 s. For the last three rows, the lab starts in a new browser, 30 s after its page has loaded, and is then hidden.',
     '',
     ...table(
-      ['a lab with three nodes', 'browser'],
+      ['an idle lab with three nodes', 'browser'],
       [
-        ['growth at the peak of the start, MB', megabytes(peakBytes)],
-        ['growth 30 s later, MB', megabytes(idleBytes)],
-        ['CPU with the lab hidden, cores', hiddenCores.toFixed(3)],
+        ['CPU with an open step, cores', idle.cores.toFixed(3)],
+        ['memory, MB', megabytes(idle.bytes)],
+        ['growth at the peak of the start, MB', megabytes(start.peakBytes)],
+        ['growth 30 s later, MB', megabytes(start.idleBytes)],
+        ['CPU when hidden, cores', start.hiddenCores.toFixed(3)],
       ],
     ),
   ];

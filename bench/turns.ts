@@ -54,8 +54,12 @@ export function comparisonTable<Measures extends Readonly<Record<string, Measure
     if (cells.some((values) => values.length === 0)) return [];
     const theirs = cells.slice(1).map(medianOf);
     const bestOther = best === 'highest' ? Math.max(...theirs) : Math.min(...theirs);
-    const other = cells[1 + theirs.indexOf(bestOther)] ?? [];
-    const ratio = theirs.length === 0 ? [] : [formatRatio(cells[0] ?? [], other)];
+    const [ours = [], ...others] = cells;
+    const other = others[theirs.indexOf(bestOther)] ?? [];
+    const isAhead = best === 'highest' ? medianOf(ours) > bestOther : medianOf(ours) < bestOther;
+    // A lead counts only if it holds against the runs of every Kafka.
+    const rivals = isAhead ? others.flat() : other;
+    const ratio = theirs.length === 0 ? [] : [formatRatio(ours, other, rivals)];
     return [[title, ...cells.map(withRange), ...ratio]];
   });
   const ratioHead = columns.length === 2 ? 'ours : theirs' : 'ours : best Kafka';
@@ -70,10 +74,14 @@ export function withRange(values: readonly number[]): string {
   return text(medianOf(values)) + (values.length === 1 ? '' : range);
 }
 
-/** Returns the ratio of the medians. Overlapping ranges make it inconclusive. */
-export function formatRatio(ours: readonly number[], theirs: readonly number[]): string {
+/** Returns the ratio of the medians. It is inconclusive if the ranges of `ours` and `rivals` overlap. */
+export function formatRatio(
+  ours: readonly number[],
+  theirs: readonly number[],
+  rivals: readonly number[] = theirs,
+): string {
   const ratio = (medianOf(ours) / medianOf(theirs)).toFixed(2);
   const isApart =
-    Math.min(...ours) > Math.max(...theirs) || Math.max(...ours) < Math.min(...theirs);
+    Math.min(...ours) > Math.max(...rivals) || Math.max(...ours) < Math.min(...rivals);
   return isApart ? ratio : `${ratio} (inconclusive)`;
 }

@@ -118,7 +118,7 @@ export function fidelitySection(figures: FidelityFigures): string[] {
             [
               index === 0 ? `*${name}*: ${title}` : title.replace(/^the same/, '…'),
               ...shown,
-              ratios.join(', '),
+              (change?.base && ratios.length > 0 ? 'factors: ' : '') + ratios.join(', '),
             ],
           ]
         : [];
@@ -128,7 +128,9 @@ export function fidelitySection(figures: FidelityFigures): string[] {
   return [
     '## A lab and Apache Kafka behind the same limits',
     '',
-    `Three brokers have 40 Mbit/s each way, except in *server* (no limit) and *tuned* (the lesson’s). Each Kafka is driven by its own tools, once, by default with \`acks=all\`. Apache Kafka runs in network namespaces with \`tc tbf\`, CUBIC and delayed IP packets. Distant means 20 ms each way. *server* and *acks* show a run’s second 5 s, and the producers of *guides* their first. Where a row has factors, the last column compares those. The background load was ${withRange(loads)} cores.`,
+    `A word in italics begins a group of rows, which \`fidelity:WORD\` measures alone. Three brokers have 40 Mbit/s each way, except in *server* (no limit) and *tuned* (as in that lesson). Each Kafka is driven by its own tools, once, by default with \`acks=all\`. Apache Kafka runs in network namespaces with \`tc tbf\`, CUBIC and delayed IP packets. Distant means 20 ms each way. The background load was ${withRange(loads)} cores.`,
+    '',
+    '× is the factor by which a setting changes the result. *server* and *acks* show seconds 5 to 10 of a run, and the producers of *guides* the first 5. An empty cell was not measured.',
     '',
     ...table(
       ['experiment', 'Apache Kafka 3.8.0', 'tab', 'tab on plain http', 'tabs : Kafka'],
