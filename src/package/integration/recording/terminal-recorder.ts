@@ -53,7 +53,9 @@ export class TerminalRecorder {
     const { status, output } = await started.progress();
     if (status === undefined && isMeasurement(command)) this.#measuring.push(started);
     if (hasFailed(status ?? 0) && !fails && !command.startsWith('diff '))
-      throw new Error(`${command} has failed. If the text intends that, add fails.\n${output}`);
+      throw new Error(
+        `${command} has failed. If the text intends that, add "fails" to its <Command>.\n${output}`,
+      );
     await pause(/^lab (kill|cut|stop|power-cut) /.test(command) ? patienceMs : readingMs);
   }
 
