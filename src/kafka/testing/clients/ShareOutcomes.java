@@ -177,7 +177,16 @@ public class ShareOutcomes {
       System.in.read();
       held.forEach(consumer::acknowledge);
       print("the lost locks are refused: " + !commit(consumer).isEmpty());
-      take(consumer, 4, offset -> ACCEPT);
+      // A new leader may deliver the last two only in a later poll, when its high watermark has risen.
+      var all = new ArrayList<String>();
+      var errors = "";
+      while (all.size() < 4) {
+        var records = poll(consumer);
+        records.forEach(consumer::acknowledge);
+        all.addAll(shown(records));
+        errors += commit(consumer);
+      }
+      print(all + errors);
     }
     progress();
   }
