@@ -96,7 +96,7 @@ test.each([false, true])(
     await page.evaluate((line) => lab.exec(line), `node -e "${server}" > /dev/null 2>&1 &`);
     const preview = page.frameLocator('.preview iframe');
     const ways = {
-      button: () => page.getByRole('button', { name: 'Back to the text' }).click(),
+      button: () => page.getByRole('button', { name: 'Hide lab' }).click(),
       gesture: () => page.evaluate('history.back()'),
     };
     for (const [name, close] of Object.entries(ways)) {
