@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { commandsOf } from '../../../course/model/solution.ts';
 import { changesOf } from '../../../lab/runtime/kernel/change-snapshot.ts';
 import { Kernel } from '../../../lab/runtime/kernel/kernel.ts';
 import { toOverlay } from '../saving/restore.ts';
@@ -96,3 +97,25 @@ test('a repair of the earlier steps leaves the learner’s program, and solves t
   const read = async (path) => new TextDecoder().decode(await lab.files.read('worker1', path));
   expect([await read(mine), await read(untouched)]).toEqual(['mine', 'solved']);
 });
+
+test.each([
+  ['another typo', 'topic=lunchh # mine', 'lnuch', 'lunch ', 'topic=lnuch '],
+  ['another limit', 'read --max 100 # mine', 'read --max 50', 'read', 'topic=lnuch '],
+  ['a change elsewhere', 'topic=lnuch # mine', 'lnuch', 'lunch', 'topic=lnuch # mine'],
+  ['the solution’s change', 'topic=lunch # mine', 'lnuch', 'lunch', 'topic=lunch # mine'],
+])(
+  'a script is rebuilt only if the solution’s edit would miss it: %s',
+  async (_, own, replace, result, expected) => {
+    const path = '/home/learner/order.sh';
+    const edit = { edit: '~/order.sh', machine: 'worker2', changes: [{ replace, with: result }] };
+    const steps = [{ id: 'one', undo: [], solution: commandsOf(edit, {}) }];
+    const lesson = {
+      lab: { machines: ['worker1', 'worker2'], editorFiles: [], steps },
+      files: { worker2: { [path]: 'topic=lnuch ' } },
+      solutionFiles: {},
+    };
+    const lab = { ...bootLab(lesson, { worker2: { [path]: own } }), show: async () => 0 };
+    await new LabSteps(lab, { lesson }).solve('one');
+    expect(new TextDecoder().decode(await lab.files.read('worker2', path))).toBe(expected);
+  },
+);

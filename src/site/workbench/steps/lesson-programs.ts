@@ -1,6 +1,8 @@
 import type { Step } from '../../../course/model/lesson.ts';
 import { textsOn } from '../../../course/model/lesson-files.ts';
 import { editsBefore, runnersOf } from '../../../course/model/program-edits.ts';
+import { type FileEdit, toSolutionCommand } from '../../../course/model/solution.ts';
+import { homeFolder } from '../../../lab/runtime/lab-paths.ts';
 import type { LessonContext } from '../../content/lesson-context.ts';
 import { readLearnerFiles } from './learner-files.ts';
 import type { StepsLab } from './steps-lab.ts';
@@ -14,8 +16,8 @@ export function originalText({ files }: Lesson, machine: string, path: string): 
 
 /**
  * Rebuilds the programs that a step's solution edits, because its edits do not fit the learner's
- * text. With `restoresAll`, also the lesson's other files that the solution uses, on any machine.
- * The editor keeps the learner's text for *Undo*.
+ * text. Rebuilds another file in the home only if an edit would miss it or, with `restoresAll`,
+ * if the solution uses it. The editor keeps the learner's text for *Undo*.
  */
 export async function prepareToSolve(
   lab: StepsLab,
@@ -24,9 +26,12 @@ export async function prepareToSolve(
   restoresAll: boolean,
 ): Promise<void> {
   const { editorFiles, machines } = lesson.lab;
-  for (const machine of restoresAll ? machines : machines.slice(0, 1)) {
+  for (const [at, machine] of machines.entries()) {
     const files = textsOn(machine, lesson.files);
-    for (const path of restoresAll ? Object.keys(files) : editorFiles) {
+    const paths = restoresAll
+      ? Object.keys(files)
+      : [...(at === 0 ? editorFiles : []), ...(await missedFiles(lab, lesson, stepId, machine))];
+    for (const path of new Set(paths)) {
       const program = { machine, path, runners: runnersOf(path, files) };
       const edits = editsBefore(lesson.lab, stepId, program, restoresAll);
       const original = files[path];
@@ -37,6 +42,34 @@ export async function prepareToSolve(
       if (edits.length > 0) await lab.exec(edits.join('\n'), { machine });
     }
   }
+}
+
+/** Returns the paths of a machine's files that the learner has changed where the step's solution edits them. */
+async function missedFiles(
+  lab: StepsLab,
+  { lab: { machines, steps } }: Lesson,
+  stepId: string,
+  machine: string,
+): Promise<readonly string[]> {
+  const missed: string[] = [];
+  for (const command of steps.find(({ id }) => id === stepId)?.solution ?? []) {
+    const { edit, machine: place = machines[0] } = toSolutionCommand(command);
+    if (edit === undefined || place !== machine) continue;
+    const path = edit.edit.replace(/^~/, homeFolder);
+    // A broker's configuration also holds the learner's other settings.
+    if (!path.startsWith(`${homeFolder}/`)) continue;
+    const bytes = await lab.files.read(machine, path).catch(() => undefined);
+    if (!fits(edit, new TextDecoder().decode(bytes))) missed.push(path);
+  }
+  return missed;
+}
+
+/** Whether each change finds its text, or has been made already. */
+function fits({ changes }: FileEdit, text: string): boolean {
+  return changes.every(
+    ({ replace, with: result }) =>
+      text.includes(replace) || (text.includes(result) && !replace.includes(result)),
+  );
 }
 
 /** Returns the paths of the files that the learner has changed, and that solving these steps would overwrite. */
