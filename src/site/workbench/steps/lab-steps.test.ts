@@ -99,10 +99,9 @@ test('a repair of the earlier steps leaves the learner’s program, and solves t
 });
 
 test.each([
-  ['another typo', 'topic=lunchh # mine', 'lnuch', 'lunch ', 'topic=lnuch '],
+  ['another typo', 'topic=lunchh # mine', 'lnuch', 'lunch', 'topic=lnuch '],
   ['another limit', 'read --max 100 # mine', 'read --max 50', 'read', 'topic=lnuch '],
   ['a change elsewhere', 'topic=lnuch # mine', 'lnuch', 'lunch', 'topic=lnuch # mine'],
-  ['the solution’s change', 'topic=lunch # mine', 'lnuch', 'lunch', 'topic=lunch # mine'],
 ])(
   'a script is rebuilt only if the solution’s edit would miss it: %s',
   async (_, own, replace, result, expected) => {

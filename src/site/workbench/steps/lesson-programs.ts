@@ -1,7 +1,7 @@
 import type { Step } from '../../../course/model/lesson.ts';
 import { textsOn } from '../../../course/model/lesson-files.ts';
 import { editsBefore, runnersOf } from '../../../course/model/program-edits.ts';
-import { type FileEdit, toSolutionCommand } from '../../../course/model/solution.ts';
+import { toSolutionCommand } from '../../../course/model/solution.ts';
 import { homeFolder } from '../../../lab/runtime/lab-paths.ts';
 import type { LessonContext } from '../../content/lesson-context.ts';
 import { readLearnerFiles } from './learner-files.ts';
@@ -59,17 +59,10 @@ async function missedFiles(
     // A broker's configuration also holds the learner's other settings.
     if (!path.startsWith(`${homeFolder}/`)) continue;
     const bytes = await lab.files.read(machine, path).catch(() => undefined);
-    if (!fits(edit, new TextDecoder().decode(bytes))) missed.push(path);
+    const text = new TextDecoder().decode(bytes);
+    if (!edit.changes.every(({ replace }) => text.includes(replace))) missed.push(path);
   }
   return missed;
-}
-
-/** Whether each change finds its text, or has been made already. */
-function fits({ changes }: FileEdit, text: string): boolean {
-  return changes.every(
-    ({ replace, with: result }) =>
-      text.includes(replace) || (text.includes(result) && !replace.includes(result)),
-  );
 }
 
 /** Returns the paths of the files that the learner has changed, and that solving these steps would overwrite. */
