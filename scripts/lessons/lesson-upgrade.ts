@@ -6,7 +6,7 @@ import type { Proof } from '../../src/package/integration/prove-step.ts';
 import type { BuiltSite, IndexedLesson } from '../../src/package/server/built-site.ts';
 import { listenLocally } from '../../src/testing/browser/listen-locally.ts';
 import { reload } from './lesson-detours.ts';
-import { readStep } from './lesson-reader.mjs';
+import { press, readStep } from './lesson-reader.mjs';
 
 export interface Release {
   readonly site: BuiltSite;
@@ -14,7 +14,7 @@ export interface Release {
   readonly server: Server;
 }
 
-/** Solves half of the steps in `earlier`, replaces the site at the same address, and follows the text of the others. */
+/** Presses Show me in half of the steps in `earlier`, replaces the site at the same address, and follows the text of the others. */
 export async function* finishAfterUpgrade(
   page: Page,
   lesson: IndexedLesson,
@@ -28,8 +28,9 @@ export async function* finishAfterUpgrade(
   );
   try {
     await page.goto(`http://localhost:${await listenLocally(host)}${lesson.url}`);
+    await page.evaluate('lab.start()');
     for (const id of done) {
-      const outcome = page.evaluate<Outcome>(`lab.solve('${id}').then(() => lab.check('${id}'))`);
+      const outcome = press(page.locator(`section[id="${id}"]`), 'solve');
       yield await proofOf(`${id}, in the earlier release`, outcome);
     }
     await untilLabIsSaved(page);
