@@ -98,13 +98,13 @@ test('a repair of the earlier steps leaves the learner’s program, and solves t
   expect([await read(mine), await read(untouched)]).toEqual(['mine', 'solved']);
 });
 
-test.each([
+test.for([
   ['another typo', 'topic=lunchh # mine', 'lnuch', 'lunch', 'topic=lnuch '],
   ['another limit', 'read --max 100 # mine', 'read --max 50', 'read', 'topic=lnuch '],
   ['a change elsewhere', 'topic=lnuch # mine', 'lnuch', 'lunch', 'topic=lnuch # mine'],
 ])(
   'a script is rebuilt only if the solution’s edit would miss it: %s',
-  async (_, own, replace, result, expected) => {
+  async ([, own, replace, result, expected]) => {
     const path = '/home/learner/order.sh';
     const edit = { edit: '~/order.sh', machine: 'worker2', changes: [{ replace, with: result }] };
     const steps = [{ id: 'one', undo: [], solution: commandsOf(edit, {}) }];
