@@ -4,6 +4,12 @@ import { script, vitest } from './run-part.mjs';
 
 const lessonsCheck = 'scripts/lessons/lessons-check.mjs';
 const coreLessons = '01-first-run,01-efak,03-kraft/02-three-nodes,02-wordcount-dsl';
+/** Each takes about a minute or more. `lessons`, `commands` and `detours` have them. */
+const longLessons = [
+  ...['what-changes-it', 'consumer-and-sizing', 'benchmark-a-cluster', 'latency-target'],
+  ...['why-is-it-slow', '02-alerts', 'from-zookeeper', 'failure-hour', 'separate-roles'],
+  ...['exactly-once', '03-rebalances', 'rolling-upgrade', '06-migration', 'your-own-system'],
+];
 const inChromium = ['programs', 'site', 'chromium'];
 
 /** What a suite needs: the built `programs`, the `site`, `chromium`, Apache Kafka's `jars`, `linux`. */
@@ -25,7 +31,7 @@ const parts = {
   'long-clients': part('node', 'ci', () => vitest(['node-ci'])),
   e2e: part('chromium', 'quick', () => vitest(['e2e-quick'])),
   'core-lessons': part('chromium', 'quick', () => solve(coreLessons)),
-  solutions: part('chromium', 'ci', () => solve(`--except=${coreLessons}`)),
+  solutions: part('chromium', 'ci', () => solve(`--except=${coreLessons},${longLessons}`)),
   container: part('chromium', 'ci', () => solve('--webcontainer', coreLessons)),
   journeys: part('chromium', 'ci', () => vitest(['e2e'])),
   // They run in virtual time, so they can wait for the CPU as long as it takes.
@@ -41,7 +47,7 @@ const parts = {
     ...part('chromium', 'slow', () => vitest(['e2e-slow'])),
     needs: [...inChromium, 'jars', 'linux'],
   },
-  // The ways are the same in every language, and `solutions` has the English pages.
+  // The ways are the same in every language, and `commands` has the English pages.
   lessons: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=3', '/zh/')),
   java: part('chromium', 'slow', () =>
     script(lessonsCheck, '--jobs=2', '--java', '--text', 'wordcount'),
