@@ -108,6 +108,15 @@ test.each([false, true])(
       await page.locator('.lab').waitFor({ state: 'hidden' });
       await page.waitForFunction('!history.state.isForSheet');
     }
+    // The sheet opens again before the history has gone back.
+    await page.evaluate(() => {
+      const popped = new Promise((resolve) => addEventListener('popstate', resolve));
+      for (const action of ['open-lab', 'close', 'open-lab'])
+        document.querySelector(`[data-action="${action}"]`).click();
+      return popped.then(() => undefined);
+    });
+    expect(await page.evaluate('history.state')).toEqual({ isForSheet: true, isLabOpen: true });
+    await page.locator('.lab').waitFor();
     expect(page.url()).toContain(path);
   },
 );

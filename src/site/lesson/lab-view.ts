@@ -5,6 +5,8 @@ import { focusText } from './lab-focus.ts';
 export const isSheet = matchMedia('(max-width: 67.49rem)');
 
 const root = document.documentElement;
+/** The sheet has closed, and the history has yet to go back from its entry. */
+let isLeavingEntry = false;
 
 interface EntryState {
   /** `public/appearance.js` reads this, so that a reload finds the page as it was. */
@@ -24,13 +26,7 @@ export function isLabOpen(): boolean {
 
 export function openLab(): void {
   if (isLabOpen()) return;
-  if (isSheet.matches) {
-    // The reader can scroll the text above the sheet. Going back must not undo that.
-    history.scrollRestoration = 'manual';
-    noteInHistory();
-    history.pushState({ isForSheet: true }, '');
-    history.scrollRestoration = 'auto';
-  }
+  if (isSheet.matches && !isLeavingEntry) addSheetEntry();
   show(true);
 }
 
@@ -38,14 +34,27 @@ export function closeLab(): void {
   if (!isLabOpen()) return;
   // The history responds later, and a previewed page may have added entries of its own.
   show(false);
-  if (isSheet.matches && entryState()?.isForSheet) history.back();
+  if (!isSheet.matches || !entryState()?.isForSheet || isLeavingEntry) return;
+  isLeavingEntry = true;
+  history.back();
+}
+
+function addSheetEntry(): void {
+  // The reader can scroll the text above the sheet. Going back must not undo that.
+  history.scrollRestoration = 'manual';
+  history.replaceState({ ...entryState(), isLabOpen: false }, '');
+  history.pushState({ isForSheet: true, isLabOpen: true }, '');
+  history.scrollRestoration = 'auto';
 }
 
 export function followHistory(): void {
   addEventListener('popstate', () => {
     const isOpen = entryState()?.isLabOpen;
+    const isReopened = isLeavingEntry && isLabOpen();
+    isLeavingEntry = false;
+    if (isReopened) addSheetEntry();
     // A link within the page adds an entry without a state.
-    if (isSheet.matches && isOpen !== undefined) show(isOpen);
+    else if (isSheet.matches && isOpen !== undefined) show(isOpen);
     else noteInHistory();
     setTimeout(() => {
       history.scrollRestoration = 'auto';
