@@ -31,7 +31,13 @@ export const kafka: Command = {
       throw new UsageError(
         '--host must be an address that clients can use, because brokers advertise it. Otherwise add --advertise.',
       );
-    const brokers = brokersFor(dir, args.number('brokers', 1, brokersMax));
+    const stored = dir === undefined ? 0 : countBrokersIn(dir);
+    const brokers = args.number('brokers', 1, brokersMax) ?? Math.max(stored, 1);
+    // A cluster keeps its size, because its brokers are also the voters of its quorum.
+    if (stored > 0 && brokers !== stored)
+      throw new StartError(
+        `${dir} holds a cluster of ${stored}. Leave out --brokers, or choose another --dir.`,
+      );
     const port = args.number('port', 1, 65_536 - brokers) ?? 9092;
     for (let each = port; each < port + brokers; each += 1) await requirePort(host, each);
     const schemaRegistry = await registryFor(args, host);
@@ -61,6 +67,8 @@ export const kafka: Command = {
           ? 'Ctrl-C stops it and deletes its records. --dir keeps them.'
           : `Ctrl-C stops it. Its records stay in ${folder}.`,
       );
+      if (dir !== undefined && stored === 0)
+        print('That directory held no cluster, so this is a new one.');
       await stopped;
       await running.stop();
       return 0;
@@ -78,15 +86,9 @@ async function registryFor(args: Arguments, host: string): Promise<RegistryOptio
   return { host, port };
 }
 
-/** A cluster keeps its size, because its brokers are also the voters of its quorum. */
-function brokersFor(dir: string | undefined, wanted: number | undefined): number {
-  if (dir === undefined || !existsSync(dir)) return wanted ?? 1;
-  const stored = readdirSync(dir).filter(
+function countBrokersIn(dir: string): number {
+  if (!existsSync(dir)) return 0;
+  return readdirSync(dir).filter(
     (name) => /^\d$/.test(name) && existsSync(join(dir, name, 'meta.properties')),
   ).length;
-  if (stored === 0) return wanted ?? 1;
-  if ((wanted ?? stored) === stored) return stored;
-  throw new StartError(
-    `${dir} holds a cluster of ${stored}. Leave out --brokers, or choose another --dir.`,
-  );
 }
