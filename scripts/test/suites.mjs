@@ -4,12 +4,6 @@ import { script, vitest } from './run-part.mjs';
 
 const lessonsCheck = 'scripts/lessons/lessons-check.mjs';
 const coreLessons = '01-first-run,01-efak,03-kraft/02-three-nodes,02-wordcount-dsl';
-/** Each takes about a minute or more. `lessons`, `commands` and `detours` have them. */
-const longLessons = [
-  ...['what-changes-it', 'consumer-and-sizing', 'benchmark-a-cluster', 'latency-target'],
-  ...['why-is-it-slow', '02-alerts', 'from-zookeeper', 'failure-hour', 'separate-roles'],
-  ...['exactly-once', '03-rebalances', 'rolling-upgrade', '06-migration', 'your-own-system'],
-];
 const inChromium = ['programs', 'site', 'chromium'];
 
 /** What a suite needs: the built `programs`, the `site`, `chromium`, Apache Kafka's `jars`, `linux`. */
@@ -25,13 +19,15 @@ export const suiteNeeds = {
 /** Each can also be named by itself. */
 const parts = {
   check: part('check', 'ci', () => script('scripts/check.mjs')),
+  // It leaves a third of the CPU idle, so it comes early, while the drills run in the background.
+  interop: part('interop', 'ci', () => vitest(['interop', 'interop-alone'])),
   unit: part('unit', 'quick', () => vitest(['unit'])),
   'long-unit': part('unit', 'ci', () => vitest(['unit-ci'])),
   clients: part('node', 'quick', () => vitest(['node'])),
   'long-clients': part('node', 'ci', () => vitest(['node-ci'])),
   e2e: part('chromium', 'quick', () => vitest(['e2e-quick'])),
   'core-lessons': part('chromium', 'quick', () => solve(coreLessons)),
-  solutions: part('chromium', 'ci', () => solve(`--except=${coreLessons},${longLessons}`)),
+  solutions: part('chromium', 'ci', () => solve(`--except=${coreLessons}`)),
   container: part('chromium', 'ci', () => solve('--webcontainer', coreLessons)),
   journeys: part('chromium', 'ci', () => vitest(['e2e'])),
   // They run in virtual time, so they can wait for the CPU as long as it takes.
@@ -40,14 +36,13 @@ const parts = {
     ...part('node', 'ci', () => script('src/package/testing/platform/platform-check.ts')),
     needs: ['programs', 'site'],
   },
-  interop: part('interop', 'ci', () => vitest(['interop', 'interop-alone'])),
   install: part('install', 'ci', () => vitest(['install'])),
   'slow-interop': part('interop', 'slow', () => vitest(['interop-slow'])),
   'slow-journeys': {
     ...part('chromium', 'slow', () => vitest(['e2e-slow'])),
     needs: [...inChromium, 'jars', 'linux'],
   },
-  // The ways are the same in every language, and `commands` has the English pages.
+  // The ways are the same in every language, and `solutions` has the English pages.
   lessons: part('chromium', 'slow', () => script(lessonsCheck, '--jobs=3', '/zh/')),
   java: part('chromium', 'slow', () =>
     script(lessonsCheck, '--jobs=2', '--java', '--text', 'wordcount'),
