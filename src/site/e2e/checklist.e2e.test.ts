@@ -225,3 +225,15 @@ test('a program is judged by new input, which never reaches the cluster', async 
   await press('check');
   await card.getByText(`The program has failed in line ${line}: RangeError: no stock`).waitFor();
 });
+
+test('Undo restores a script that Show me has replaced, although the editor was never open', async () => {
+  const { page } = await openAt(firstLesson, 'broker');
+  await page.evaluate("lab.solve('broker')");
+  await exec(page, "sed -i s/lnuch/lunchh/ ~/order.sh; echo '# my notes' >> ~/order.sh");
+  const own = await exec(page, 'cat ~/order.sh');
+  await page.evaluate("lab.solve('incident')");
+  expect(await exec(page, 'cat ~/order.sh')).toMatch(/--topic lunch\b/);
+  await page.locator('.diff-added', { hasText: /--topic lunch\b/ }).waitFor();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => exec(page, 'cat ~/order.sh')).toBe(own);
+});

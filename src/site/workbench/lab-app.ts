@@ -243,6 +243,10 @@ class LabApp implements RunningLab, StepsLab {
     return editor === undefined ? this.terminals.run(command) : editor.saveAndRun(command);
   }
 
+  editor(): Promise<Editor> {
+    return this.#panes.editor();
+  }
+
   loadedEditor(): Promise<Editor | undefined> {
     return this.#panes.loadedEditor();
   }

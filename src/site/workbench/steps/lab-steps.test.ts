@@ -39,6 +39,7 @@ function bootLab(lesson, saved) {
     },
     exec: async (command, { machine, env }) =>
       filesOn(machine).changeMode(env.FILE, Number.parseInt(command.split(' ')[1], 8)),
+    editor: async () => ({ show: async () => ({ load() {} }) }),
     loadedEditor: async () => undefined,
     renew(prepare) {
       boot({});

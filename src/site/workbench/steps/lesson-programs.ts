@@ -1,6 +1,6 @@
 import type { Step } from '../../../course/model/lesson.ts';
 import { textsOn } from '../../../course/model/lesson-files.ts';
-import { editsBefore, runnersOf } from '../../../course/model/program-edits.ts';
+import { editsBefore, type LessonProgram, runnersOf } from '../../../course/model/program-edits.ts';
 import { toSolutionCommand } from '../../../course/model/solution.ts';
 import { homeFolder } from '../../../lab/runtime/lab-paths.ts';
 import type { LessonContext } from '../../content/lesson-context.ts';
@@ -17,7 +17,7 @@ export function originalText({ files }: Lesson, machine: string, path: string): 
 /**
  * Rebuilds the programs that a step's solution edits, because its edits do not fit the learner's
  * text. Rebuilds another file in the home only if an edit would miss it or, with `restoresAll`,
- * if the solution uses it. The editor keeps the learner's text for *Undo*.
+ * if the solution uses it.
  */
 export async function prepareToSolve(
   lab: StepsLab,
@@ -36,9 +36,7 @@ export async function prepareToSolve(
       const edits = editsBefore(lesson.lab, stepId, program, restoresAll);
       const original = files[path];
       if (edits === undefined || original === undefined) continue;
-      const editor = await lab.loadedEditor();
-      (await editor?.show(machine, path))?.load(original);
-      await lab.files.write(machine, path, original);
+      await replaceFile(lab, program, original);
       if (edits.length > 0) await lab.exec(edits.join('\n'), { machine });
     }
   }
@@ -58,11 +56,27 @@ async function missedFiles(
     const path = edit.edit.replace(/^~/, homeFolder);
     // A broker's configuration also holds the learner's other settings.
     if (!path.startsWith(`${homeFolder}/`)) continue;
-    const bytes = await lab.files.read(machine, path).catch(() => undefined);
-    const text = new TextDecoder().decode(bytes);
+    const text = (await readText(lab, machine, path)) ?? '';
     if (!edit.changes.every(({ replace }) => text.includes(replace))) missed.push(path);
   }
   return missed;
+}
+
+/** Overwrites a file. If its text differs, the editor opens it first, so that *Undo* can restore it. */
+async function replaceFile(
+  lab: StepsLab,
+  { machine, path }: LessonProgram,
+  text: string,
+): Promise<void> {
+  const isChanged = ((await readText(lab, machine, path)) ?? text) !== text;
+  const editor = await (isChanged ? lab.editor() : lab.loadedEditor());
+  (await editor?.show(machine, path))?.load(text);
+  await lab.files.write(machine, path, text);
+}
+
+async function readText(lab: StepsLab, machine: string, path: string): Promise<string | undefined> {
+  const bytes = await lab.files.read(machine, path).catch(() => undefined);
+  return bytes && new TextDecoder().decode(bytes);
 }
 
 /** Returns the paths of the files that the learner has changed, and that solving these steps would overwrite. */

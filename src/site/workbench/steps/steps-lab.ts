@@ -16,6 +16,8 @@ export interface StepsLab {
   show(command: ShownCommand): Promise<number>;
   /** Brings the terminal that the step watches to the front. */
   showWatched?(): void;
+  /** Returns the editor, and loads it if necessary. */
+  editor(): Promise<StepsEditor>;
   /** Returns the editor, if it has been opened. */
   loadedEditor(): Promise<StepsEditor | undefined>;
   /**
