@@ -48,8 +48,9 @@ async function solveLabAt(url) {
     .poll(() => frame.locator('html').evaluate(() => lab.check('keyed')), { timeout: 120_000 })
     .toMatchObject({ passed: true });
   expect(await frame.locator('.site-name').isVisible()).toBe(false);
-  expect(await frame.locator('pre', { hasText: 'const price' }).innerHTML()).toContain(
-    '--code-token-keyword',
+  const keyword = frame.locator('pre', { hasText: 'const price' }).getByText('const').first();
+  expect(await keyword.evaluate((token) => getComputedStyle(token).color)).toBe(
+    'rgb(106, 58, 156)',
   );
   return { page, frame };
 }

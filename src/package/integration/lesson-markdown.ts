@@ -1,6 +1,7 @@
 import type { HookParameters } from 'astro';
 import type { HastPluginDefinition } from 'satteri';
 import { createCssVariablesTheme } from 'shiki/core';
+import { tokenClasses } from '../../site/content/token-classes.ts';
 import { wrapCode } from '../../site/content/wrap-code.ts';
 import { requireOfAstro, requirePeer } from './author-packages.ts';
 import type { CourseProject } from './course-project.ts';
@@ -18,7 +19,7 @@ const shikiConfig = {
     variablePrefix: '--code-',
     fontStyle: false,
   }),
-  transformers: [wrapCode],
+  transformers: [wrapCode, tokenClasses],
 };
 
 /** Adds MDX and the lessons' plugins to the project's Markdown processor. Rejects with AuthorError. */

@@ -33,7 +33,7 @@ export function isAfterPiece(pieces: readonly string[], at: number): boolean {
 
 /** Browsers break a line after a hyphen, a slash and other punctuation, but never between letters and digits. */
 export function couldBreak(piece: string): boolean {
-  return /[^\w\s.]/.test(piece);
+  return piece.length > 1 && /[^\w\s.]/.test(piece);
 }
 
 function pieceHtml(piece: string): string {
