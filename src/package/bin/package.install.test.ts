@@ -41,11 +41,11 @@ function anotherProject() {
   return other;
 }
 
-test('the tarball installs one package of at most 72 MB', () => {
+test('the tarball installs one package of at most 70 MB', () => {
   const modules = join(project.folder, 'node_modules');
   expect(readdirSync(modules).filter((name) => !name.startsWith('.'))).toEqual(['brokerlab']);
   const blocks = filesOf(project).map((path) => statSync(join(modules, 'brokerlab', path)).blocks);
-  expect(512 * blocks.reduce((sum, each) => sum + each)).toBeLessThan(72e6);
+  expect(512 * blocks.reduce((sum, each) => sum + each)).toBeLessThan(70e6);
 });
 
 test('serve shows a lesson whose lab works', async () => {
@@ -61,7 +61,7 @@ test('serve shows a lesson whose lab works', async () => {
 test('kafka takes the performance test and keeps its records, and efak starts on it', async () => {
   const port = await freePort();
   const start = `brokerlab kafka --port ${port} --dir "我的 数据"`;
-  const first = await project.start(start, /runs at/);
+  const first = await project.start(start, /held no cluster/);
   const perfTest = `brokerlab kafka-producer-perf-test --topic test --num-record 100000 --record-size 1024 --throughput -1 --producer-props bootstrap.servers=localhost:${port} acks=1`;
   expect(await project.run(perfTest)).toContain('100000 records sent');
   expect(await project.run(start, 1)).toBe(

@@ -1,6 +1,7 @@
 import type { ClassLesson } from '../../class/grades/current-steps.ts';
 import type { LearnerView } from '../../class/messages/server-messages.ts';
 import { currentStepId } from '../../course/model/former-steps.ts';
+import { readPageData } from '../frame/page-data.ts';
 import { texts } from './learner/texts.ts';
 import type { StepPlan } from './lesson-plan.ts';
 import { drillsAsLesson } from './work/drill-work.ts';
@@ -11,14 +12,11 @@ export interface PlannedLesson extends ClassLesson {
 }
 
 /** The lessons that `ClassLessons.astro` has put into the page. */
-export const lessons: readonly PlannedLesson[] = JSON.parse(
-  document.querySelector<HTMLElement>('[data-class-lessons]')?.dataset['classLessons'] ?? '[]',
-);
+export const lessons = readPageData<readonly PlannedLesson[] | null>('class-lessons') ?? [];
 
 /** The course's routes. */
-export const routes: readonly (readonly [id: string, title: string])[] = JSON.parse(
-  document.querySelector<HTMLElement>('[data-class-routes]')?.dataset['classRoutes'] ?? '[]',
-);
+export const routes =
+  readPageData<readonly (readonly [id: string, title: string])[] | null>('class-routes') ?? [];
 
 /** What an assignment can name. */
 export const assignable: readonly ClassLesson[] = [...lessons, drillsAsLesson(texts.drills)];

@@ -244,6 +244,7 @@ test('lessons.json lists each lesson in both languages', async () => {
     part: '01-performance',
     url: lesson,
     title: 'A first performance test',
+    contentHash: expect.stringMatching(/^[\da-f]{12}$/),
     steps: [
       { id: 'broker', title: 'Start a broker' },
       { id: 'topic', title: 'Create the topic' },

@@ -108,8 +108,8 @@ test('the course menu marks a lesson whose steps have all passed', async () => {
   await page.click('[data-site-menu] summary');
   const done = page.locator('[data-site-menu] [data-passed][title=done]');
   await expect
-    .poll(() => done.evaluateAll((links) => links.map(({ dataset }) => dataset.lesson)))
-    .toEqual([lessonId]);
+    .poll(() => done.evaluateAll((links) => links.map(({ pathname }) => pathname)))
+    .toEqual([`/en/${lessonId}/`]);
 });
 
 describe('search', () => {

@@ -1,3 +1,4 @@
+import { fetchCourseIndex } from '../frame/course-index.ts';
 import { siteUrl } from '../frame/site-url.ts';
 import { storeItem } from '../work/stored-item.ts';
 
@@ -36,20 +37,21 @@ function connectMenu(menu: HTMLDetailsElement): void {
 }
 
 async function showTicks(menu: HTMLElement): Promise<void> {
-  const { readStanding } = await import('../lesson/outline.ts');
+  const links = [...menu.querySelectorAll<HTMLElement>('.site-menu-parts a')];
+  if (links.length === 0) return;
+  const [{ readStanding }, index] = await Promise.all([
+    import('../lesson/outline.ts'),
+    fetchCourseIndex(),
+  ]);
   const done = menu.querySelector('nav')?.dataset['done'] ?? '';
   const mark = async (link: HTMLElement): Promise<void> => {
-    const { lesson = '', hash = '', steps, formerSteps = '{}' } = link.dataset;
-    const { isDone } = await readStanding({
-      id: lesson,
-      contentHash: hash,
-      formerSteps: JSON.parse(formerSteps),
-      steps: steps ? steps.split(' ').map((id) => ({ id })) : [],
-    });
+    const lesson = index.find(({ url }) => url === link.getAttribute('href'));
+    if (lesson === undefined) return;
+    const { isDone } = await readStanding({ formerSteps: {}, ...lesson });
     link.toggleAttribute('data-passed', isDone);
     link.title = isDone ? done : '';
   };
-  await Promise.all([...menu.querySelectorAll<HTMLElement>('[data-lesson]')].map(mark));
+  await Promise.all(links.map(mark));
 }
 
 function connectSearch(): void {

@@ -6,12 +6,13 @@ import { readLessons } from '../content/read-lessons.ts';
 /** The course's index for programs, with one entry per lesson and language. */
 export const GET: APIRoute = async () => {
   const lessons = (await Promise.all(languages.map(readLessons))).flat();
-  const index = lessons.map(({ id, lang, part, url, title, lab, textPath }) => ({
+  const index = lessons.map(({ id, lang, part, url, title, contentHash, lab, textPath }) => ({
     id,
     lang,
     part,
     url,
     title,
+    contentHash,
     steps: lab.steps.map((step) => ({
       id: step.id,
       title: step.title,

@@ -1,26 +1,17 @@
 import { signal } from '@preact/signals';
-import { currentStepId, type FormerSteps } from '../../../course/model/former-steps.ts';
-import { siteUrl } from '../../frame/site-url.ts';
+import { currentStepId } from '../../../course/model/former-steps.ts';
+import { fetchCourseIndex, type IndexEntry } from '../../frame/course-index.ts';
 import { lang } from '../../i18n/page-language.ts';
 import { isDrill } from '../work/drill-work.ts';
 import { texts } from './texts.ts';
 
-interface IndexEntry {
-  readonly id: string;
-  readonly lang: string;
-  readonly title: string;
-  readonly steps: readonly { readonly id: string; readonly title: string }[];
-  readonly formerSteps?: FormerSteps;
-}
-
 const index = signal<readonly IndexEntry[]>([]);
-let loading: Promise<unknown> | undefined;
 
 /** Fetches the titles, which few pages hold. Until they arrive, ids stand in for them. */
 export function loadTitles(): void {
-  loading ??= fetch(siteUrl('lessons.json'))
-    .then(async (response) => (index.value = await response.json()))
-    .catch(() => (loading = undefined));
+  void fetchCourseIndex().then((entries) => {
+    if (entries.length > 0) index.value = entries;
+  });
 }
 
 function entryOf(lesson: string): IndexEntry | undefined {

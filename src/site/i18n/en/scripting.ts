@@ -29,5 +29,5 @@ export const en = {
       'Deletes the machines, files, progress and recorded runs of this lesson, and starts new machines.',
   },
   index:
-    'An index of all lessons: `[{id, lang, part, url, title, steps: [{id, title}], machines}]`, with one entry per lesson and language.',
+    'An index of all lessons: `[{id, lang, part, url, title, contentHash, steps: [{id, title}], machines}]`, with one entry per lesson and language.',
 };

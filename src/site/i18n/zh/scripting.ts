@@ -30,5 +30,5 @@ export const zh: typeof en = {
     reset: '换上全新的机器；本课的文件、进度和运行记录都会清除。',
   },
   index:
-    '全部课程的索引：`[{id, lang, part, url, title, steps: [{id, title}], machines}]`，每课每种语言一项。',
+    '全部课程的索引：`[{id, lang, part, url, title, contentHash, steps: [{id, title}], machines}]`，每课每种语言一项。',
 };

@@ -5,6 +5,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { showDialog } from '../../../ui/controls/dialog.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
+import { fetchCourseIndex } from '../../frame/course-index.ts';
 import { siteUrl } from '../../frame/site-url.ts';
 import { textsIn } from '../../i18n/course-texts.ts';
 import { lang } from '../../i18n/page-language.ts';
@@ -19,16 +20,12 @@ interface RoomQuestion {
   empty(chosen: readonly SavedTopic[]): Promise<boolean>;
 }
 
-type Lessons = readonly { readonly id: string; readonly lang: string; readonly title: string }[];
-
 const words = textsIn(savingTexts, lang);
 const storedWorkUrl = siteUrl(`${lang}/progress/#stored`);
 
 /** Resolves when the learner has answered. */
 export async function askWhatToEmpty(question: RoomQuestion): Promise<void> {
-  const lessons: Lessons = await fetch(siteUrl('lessons.json'))
-    .then((response) => response.json())
-    .catch(() => []);
+  const lessons = await fetchCourseIndex();
   const titles = new Map(
     lessons.filter((lesson) => lesson.lang === lang).map(({ id, title }) => [id, title]),
   );
