@@ -46,6 +46,15 @@ test('a folder keeps its topics from one run to the next', async () => {
   rmSync(folder, { recursive: true });
 });
 
+test('a broker’s log directory in place of its cluster’s gets a warning', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'brokerlab-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  for (const each of [folder, join(folder, '1'), folder])
+    await (await startKafka({ folder: each })).stop();
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('1 is the log directory of one')]]);
+});
+
 test('a broker’s errors go to standard error, and a healthy broker prints nothing', async () => {
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => stderr.mockRestore());

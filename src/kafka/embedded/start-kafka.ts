@@ -120,7 +120,10 @@ export async function startKafka(
   const addresses = await addressesOf(options);
   const files =
     options.folder === undefined ? new MemoryFileSystem({ clock: ctx.clock }) : ctx.files;
-  if (options.folder !== undefined) await requireWholeCluster(files, options.folder, addresses);
+  if (options.folder !== undefined) {
+    await requireWholeCluster(files, options.folder, addresses);
+    await warnIfLogDir(files, options.folder);
+  }
   const ports = brokerPortsOf(ctx, files);
   const clusterId = newUuid(ctx.random);
   const failed = new AbortController();
@@ -189,6 +192,13 @@ async function requireWholeCluster(
   if (stored === 0 || stored === addresses.length) return;
   throw new Error(
     `${folder} holds the logs of ${stored} of the ${addresses.length} brokers. A cluster keeps its size. Set brokers to that size, or choose another folder.`,
+  );
+}
+
+async function warnIfLogDir(files: FileSystem, folder: string): Promise<void> {
+  if ((await readMetaProperties(files, folder).catch(() => undefined)) === undefined) return;
+  process.emitWarning(
+    `${folder} is the log directory of one broker, and this cluster does not have its records. Did you mean the directory above it?`,
   );
 }
 

@@ -69,6 +69,7 @@ test('kafka takes the performance test and keeps its records, and efak starts on
   );
   expect(await first.stop()).toBe(0);
   expect(await project.run(`${start} --brokers 3`, 1)).toContain('holds a cluster of 1');
+  expect(await project.run('brokerlab kafka --dir package.json', 1)).toContain('is not a dir');
   const second = await project.start(start, /runs at/);
   expect(
     await project.run(`brokerlab kafka-get-offsets.sh --bootstrap-server localhost:${port}`),

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { StartError } from '../../base/start-error.ts';
@@ -88,6 +88,7 @@ async function registryFor(args: Arguments, host: string): Promise<RegistryOptio
 
 function countBrokersIn(dir: string): number {
   if (!existsSync(dir)) return 0;
+  if (!statSync(dir).isDirectory()) throw new StartError(`--dir: ${dir} is not a directory.`);
   return readdirSync(dir).filter(
     (name) => /^\d$/.test(name) && existsSync(join(dir, name, 'meta.properties')),
   ).length;
