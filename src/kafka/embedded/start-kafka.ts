@@ -120,10 +120,7 @@ export async function startKafka(
   const addresses = await addressesOf(options);
   const files =
     options.folder === undefined ? new MemoryFileSystem({ clock: ctx.clock }) : ctx.files;
-  if (options.folder !== undefined) {
-    await requireWholeCluster(files, options.folder, addresses);
-    await warnIfLogDir(files, options.folder);
-  }
+  if (options.folder !== undefined) await checkFolder(files, options.folder, addresses);
   const ports = brokerPortsOf(ctx, files);
   const clusterId = newUuid(ctx.random);
   const failed = new AbortController();
@@ -180,11 +177,12 @@ export async function startKafka(
 }
 
 /** Rejects if only some brokers have logs. The others would get a new cluster id and could never join. */
-async function requireWholeCluster(
+async function checkFolder(
   files: FileSystem,
   folder: string,
   addresses: readonly BrokerAddress[],
 ): Promise<void> {
+  await warnIfLogDir(files, folder);
   const metas = await Promise.all(
     addresses.map(({ nodeId }) => readMetaProperties(files, `${folder}/${nodeId}`)),
   );
