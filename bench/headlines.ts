@@ -46,7 +46,7 @@ export function headlineTable(
     return /^\d+\.\d\d/.test(figure) ? [[subject, title, `× ${figure}`]] : [];
   });
   return [
-    `This table is from one machine (${processorOf(first)}). × is our figure divided by Apache Kafka’s. Brokers and clients share its ${first.cores} cores, so the ratios do not predict those on production servers.`,
+    `This table is from one CPU model (${processorOf(first)}). × is our figure divided by Apache Kafka’s. Brokers and clients share its ${first.cores} cores, so the ratios do not predict those on production servers.`,
     '',
     ...table(['subject', 'measure', 'result'], rows),
   ];
