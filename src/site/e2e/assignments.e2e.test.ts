@@ -11,6 +11,7 @@ import { lesson } from '../../class/testing/test-classroom.ts';
 import { writeHomeworkFile } from '../../class/work/homework-file.ts';
 import { questionAfter } from '../../testing/browser/questions.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
+import { switchableRoute } from '../../testing/browser/switchable-route.ts';
 
 let browser: Browser;
 
@@ -151,12 +152,15 @@ test('a syntax error is named before submitting, and Re-check blames it only if 
     'Export.ts: Unexpected token',
   );
 
-  await owner.context().route(/\/streams-[\w-]+\.js/, (route) => route.abort());
+  const outage = await switchableRoute(owner.context(), /\/streams-[\w-]+\.js/, (route) =>
+    route.abort(),
+  );
+  outage.isOn = true;
   await click(owner, 'Re-check all');
   await ada.getByText('could not check your program').waitFor();
   await ada.getByText('10 of 10 points').waitFor();
 
-  await owner.context().unrouteAll();
+  outage.isOn = false;
   await owner.getByText('1 of 1 submitted').waitFor();
   await click(owner, 'Re-check all');
   await ada.getByText(/^“.+” failed the instructor’s Re-check/).waitFor();

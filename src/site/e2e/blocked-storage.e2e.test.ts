@@ -3,6 +3,7 @@ import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
+import { switchableRoute } from '../../testing/browser/switchable-route.ts';
 import { en } from '../i18n/en/lesson.ts';
 
 /**
@@ -48,6 +49,10 @@ test('a lab starts while the browser blocks all storage, and says that a passed 
 
 test('a storage that does not respond is waited for, and a lab without it leaves the saved one alone', async () => {
   const { page, context } = await site.open('about:blank', { serviceWorkers: 'block' });
+  const blocking = await switchableRoute(context, /kernel-worker[^/]*\.js/, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: `{${blockedStorage}}\n${await response.text()}` });
+  });
   const exec = async (line) => (await page.evaluate((it) => lab.exec(it), line)).stdout;
   await page.goto(`${site.origin}/en/01-performance/01-first-run/`);
   await exec('echo mine | tee /tmp/mine ~/mine');
@@ -57,16 +62,13 @@ test('a storage that does not respond is waited for, and a lab without it leaves
     for (const slot of Object.values(sessionStorage))
       localStorage.setItem(`unprepared:${slot}`, 'true');
   });
-  await context.route(/kernel-worker[^/]*\.js/, async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, body: `{${blockedStorage}}\n${await response.text()}` });
-  });
+  blocking.isOn = true;
   await page.reload();
   await page.getByRole('button', { name: 'Continue without saving' }).click();
   expect(await exec('cat /tmp/mine; echo other > ~/mine')).toBe('');
   await page.getByText(en.inTabNotKept).waitFor();
   await page.evaluate('lab.reset()');
-  await context.unrouteAll();
+  blocking.isOn = false;
   await page.reload();
   expect(await exec('cat /tmp/mine ~/mine')).toBe('mine\nmine\n');
 });

@@ -3,6 +3,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { startStandIn } from '../../lab/testing/web-container/stand-in.ts';
 import { openSite } from '../../testing/browser/open-site.ts';
+import { switchableRoute } from '../../testing/browser/switchable-route.ts';
 
 const lesson = '/zh/00-start/01-first-message/';
 const site = await openSite();
@@ -150,9 +151,10 @@ test('after a damaged line, the saved machines continue in the tab', async () =>
 test('a container that never responds ends in the in-tab lab, and a second try gets one', async () => {
   const { page, exec } = await open('about:blank');
   await page.clock.install();
-  await page.route('**/headless?*', async (route) =>
+  const silence = await switchableRoute(page, '**/headless?*', async (route) =>
     route.fulfill({ response: await route.fetch(), body: '' }),
   );
+  silence.isOn = true;
   await page.goto(`${site.origin}${lesson}?runtime=webcontainer`);
   const result = exec('echo ok');
   await page.locator('iframe[src*="/headless"]').waitFor({ state: 'attached' });
@@ -161,7 +163,7 @@ test('a container that never responds ends in the in-tab lab, and a second try g
   expect(await page.evaluate('lab.provider')).toBe('in-tab');
   await page.getByText('WebContainer 启动超时').waitFor();
 
-  await page.unrouteAll();
+  silence.isOn = false;
   await page.getByRole('button', { name: '选项' }).click();
   await Promise.all([
     page.waitForEvent('load'),

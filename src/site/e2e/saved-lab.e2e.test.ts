@@ -4,6 +4,7 @@ import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { confirmQuestions } from '../../testing/browser/questions.ts';
+import { switchableRoute } from '../../testing/browser/switchable-route.ts';
 
 /**
  * The cluster survives a reload, a switch of the language, a visit to another page and a closed
@@ -144,14 +145,15 @@ test('a terminal keeps its folder and its background job, and names the program 
 test('a lab that was left during its setup is prepared again', async () => {
   const { page, context } = await site.open('about:blank', { serviceWorkers: 'block' });
   // The setup's first tool never loads.
-  await context.route(/kafka-storage[^/]*\.js/, () => undefined);
+  const stall = await switchableRoute(context, /kafka-storage[^/]*\.js/, () => undefined);
+  stall.isOn = true;
   await page.goto(`${site.origin}/en/${lesson}/`);
   await page.getByRole('button', { name: 'Start lab' }).click();
   await page.getByRole('tab', { name: 'Setup' }).waitFor();
   await untilLabIsSaved(page);
   expect(await page.evaluate('lab.isRunning')).toBe(false);
   await page.goto('about:blank');
-  await context.unrouteAll();
+  stall.isOn = false;
   await page.goBack();
   const formatted = "lab.exec('ls /tmp/kraft-combined-logs/meta.properties')";
   expect(await page.evaluate(formatted)).toMatchObject({ exitCode: 0 });
@@ -174,11 +176,14 @@ test('the lab keeps running if a WebContainer cannot be reached', async () => {
 test('a page from before an update asks for one reload', async () => {
   const { page, context } = await site.open(`/en/${lesson}/`, { serviceWorkers: 'block' });
   const reload = page.getByRole('button', { name: 'Reload' });
-  await context.route('**/_astro/**', (route) => route.fulfill({ status: 404 }));
+  const update = await switchableRoute(context, '**/_astro/**', (route) =>
+    route.fulfill({ status: 404 }),
+  );
+  update.isOn = true;
   await page.getByRole('button', { name: 'Start lab' }).click();
   await reload.waitFor();
   expect(await problemsOf(page)).toEqual([]);
-  await context.unrouteAll();
+  update.isOn = false;
   await Promise.all([page.waitForEvent('load'), reload.click()]);
   await page.evaluate('lab.start()');
   expect(await reload.isVisible()).toBe(false);
