@@ -1,5 +1,5 @@
 import type { AdvertisedAddress } from '../../kafka/embedded/advertised-listener.ts';
-import type { EmbeddedTopic, KafkaOptions } from '../../kafka/embedded/start-kafka.ts';
+import type { EmbeddedTopic, KafkaOptions } from '../../kafka/embedded/kafka-options.ts';
 import { type Arguments, UsageError } from './command.ts';
 
 /** The command chooses these for each broker. */
