@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { problemsOf } from '../../testing/browser/axe-problems.ts';
 import { openSite, type SiteUnderTest } from '../../testing/browser/open-site.ts';
 import { answer } from '../../testing/browser/questions.ts';
@@ -226,7 +227,7 @@ test('a program is judged by new input, which never reaches the cluster', async 
   await card.getByText(`The program has failed in line ${line}: RangeError: no stock`).waitFor();
 });
 
-test('Undo restores a script that Show me has replaced, although the editor was never open', async () => {
+test('Undo restores a script that Show me has replaced, and so does the menu after typing and a reload', async () => {
   const { page } = await openAt(firstLesson, 'broker');
   await page.evaluate("lab.solve('broker')");
   await exec(page, "sed -i s/lnuch/lunchh/ ~/order.sh; echo '# my notes' >> ~/order.sh");
@@ -235,5 +236,18 @@ test('Undo restores a script that Show me has replaced, although the editor was 
   expect(await exec(page, 'cat ~/order.sh')).toMatch(/--topic lunch\b/);
   await page.locator('.diff-added', { hasText: /--topic lunch\b/ }).waitFor();
   await page.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => exec(page, 'cat ~/order.sh')).toBe(own);
+
+  await exec(page, 'echo other > ~/order.sh');
+  await page.locator('.diff-added', { hasText: 'other' }).waitFor();
+  await page.locator('.cm-content').press('x');
+  await page.keyboard.press('Control+s');
+  await expect.poll(() => exec(page, 'cat ~/order.sh')).toContain('x');
+  await untilLabIsSaved(page);
+  await page.reload();
+  await page.evaluate("lab.openFile('worker1', '/home/learner/order.sh')");
+  await page.getByText('Your earlier versions of this file').waitFor();
+  await page.getByRole('button', { name: 'More actions for order.sh' }).click();
+  await page.getByRole('button', { name: 'Restore my version' }).click();
   await expect.poll(() => exec(page, 'cat ~/order.sh')).toBe(own);
 });

@@ -13,7 +13,7 @@ export interface StoredLesson {
   readonly id: string;
   readonly passed: readonly string[];
   readonly files: FileList;
-  /** Unsaved texts, and those that another tab's have displaced. Their names end in `.unsaved`. */
+  /** Unsaved texts, and those that a solution or another tab has displaced. Their names end in `.unsaved`. */
   readonly drafts: FileList;
   /** The files that only the machines have. */
   readonly leftOut: readonly string[];

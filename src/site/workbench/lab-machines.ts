@@ -6,6 +6,7 @@ import { bootStepIn, bootTexts } from '../i18n/boot-texts.ts';
 import { textsIn } from '../i18n/course-texts.ts';
 import { lang } from '../i18n/page-language.ts';
 import { Drafts } from '../work/drafts.ts';
+import { dropEarlierVersions } from '../work/earlier-versions.ts';
 import { forgetSlot, type LabSlot, tidyLabs, useSlot } from '../work/lab-slot.ts';
 import { forgetProgress, readProgress } from '../work/progress-store.ts';
 import { clearRuns } from '../work/run-store.ts';
@@ -159,6 +160,7 @@ export class LabMachines {
     await forgetProgress(id);
     clearRuns(id);
     new Drafts(id).dropAll();
+    dropEarlierVersions(id);
     await this.boot();
   }
 

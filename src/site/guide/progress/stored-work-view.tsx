@@ -8,6 +8,7 @@ import { lang } from '../../i18n/page-language.ts';
 import { savingTexts } from '../../i18n/saving-texts.ts';
 import { transferTexts } from '../../i18n/transfer-texts.ts';
 import { readOutline } from '../../lesson/outline.ts';
+import { isEarlierVersion } from '../../work/earlier-versions.ts';
 import { forgetSlot, tidyLabs } from '../../work/lab-slot.ts';
 import { isOpenElsewhere } from '../../work/open-slots.ts';
 import { deleteLesson, readStoredWork, type StoredLesson, zipOf } from '../../work/stored-work.ts';
@@ -69,6 +70,7 @@ function Lesson({ lesson, remove }: LessonProps): VNode {
   const { id, passed, files, drafts, leftOut, labs } = lesson;
   const { title = id, url } = readOutline().find((each) => each.id === id) ?? {};
   const counts = { steps: passed.length, files: Object.keys(files).length };
+  const unsaved = Object.keys(drafts).filter((name) => !isEarlierVersion(name));
   const hasTexts = Object.keys({ ...files, ...drafts }).length > 0;
   const save = async () => download(`${id.replace('/', '-')}.zip`, await zipOf([lesson]));
   return (
@@ -77,9 +79,7 @@ function Lesson({ lesson, remove }: LessonProps): VNode {
         <strong>{url ? <a href={url}>{title}</a> : title}</strong>
         <small>{fill(text.lessonHas, counts)}</small>
         {counts.files > 0 && <small>{namesOf(Object.keys(files))}</small>}
-        {Object.keys(drafts).length > 0 && (
-          <small>{fill(text.drafts, { names: namesOf(Object.keys(drafts)) })}</small>
-        )}
+        {unsaved.length > 0 && <small>{fill(text.drafts, { names: namesOf(unsaved) })}</small>}
         {leftOut.length > 0 && <small>{fill(text.leftOut, { names: namesOf(leftOut) })}</small>}
       </div>
       <div class="stored-actions">

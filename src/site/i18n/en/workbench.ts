@@ -60,6 +60,8 @@ export const workbenchEn = {
   newerMatch: 'Next match',
   closeSearch: 'Close the search',
   unsaved: 'unsaved',
+  restoreVersion: 'Restore my version of {time}',
+  hasEarlierVersions: 'Your earlier versions of this file are in the editor’s menu, ⋯.',
   findInFile: 'Find and replace',
   downloadFile: 'Download {name}',
   restartProgram: 'Restart',

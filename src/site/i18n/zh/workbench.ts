@@ -59,6 +59,8 @@ export const zh: WorkbenchTexts = {
   newerMatch: '下一处',
   closeSearch: '关闭查找',
   unsaved: '未保存',
+  restoreVersion: '恢复我在 {time} 的版本',
+  hasEarlierVersions: '这个文件被替换前的版本，可以在编辑器的 ⋯ 菜单里恢复。',
   findInFile: '查找和替换',
   downloadFile: '下载 {name}',
   restartProgram: '重启',

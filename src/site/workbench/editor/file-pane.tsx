@@ -20,6 +20,12 @@ import { type FileProps, ProgramButtons } from './program-buttons.tsx';
 const notesEveryMs = 400;
 /** A program whose results take this long looks broken. */
 const noticedDelayMs = 5000;
+const versionTime: Intl.DateTimeFormatOptions = {
+  month: 'short',
+  day: 'numeric',
+  hour: 'numeric',
+  minute: 'numeric',
+};
 
 /** Returns the pane of an open file. */
 export function filePane(file: OpenFile, context: EditorContext, dispose: () => void): Pane {
@@ -110,6 +116,10 @@ function FileMenu({ file, context }: Omit<FileProps, 'isSeen'>): VNode {
       file.status.value = error.message;
     });
   };
+  const restore = (earlier: string): void => {
+    editor.replace(earlier);
+    void editor.save().then(() => editor.focus());
+  };
   const toggleViKeys = () => void context.useViKeys(!hasViKeys).then(() => editor.focus());
   return (
     <>
@@ -119,6 +129,13 @@ function FileMenu({ file, context }: Omit<FileProps, 'isSeen'>): VNode {
       <Button onClick={() => (hasProject ? downloadProject() : download(name, editor.content))}>
         {hasProject ? words.downloadProject : fill(words.downloadFile, { name })}
       </Button>
+      {file.earlierVersions.map(({ replacedAtMs, text: earlier }) => (
+        <Button key={replacedAtMs} onClick={() => restore(earlier)}>
+          {fill(words.restoreVersion, {
+            time: new Date(replacedAtMs).toLocaleString(context.lesson.lang, versionTime),
+          })}
+        </Button>
+      ))}
       <Button aria-pressed={hasViKeys} onClick={toggleViKeys}>
         {text.viKeys}
       </Button>

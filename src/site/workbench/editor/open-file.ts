@@ -1,6 +1,8 @@
 import { signal } from '@preact/signals';
 import { baseName } from '../../../base/paths.ts';
 import { fill } from '../../../ui/translate.ts';
+import { type EarlierVersion, EarlierVersions } from '../../work/earlier-versions.ts';
+import { originalText } from '../steps/lesson-programs.ts';
 import { CodeEditor } from './code-editor.ts';
 import type { EditorContext, FilePlace } from './editor-context.ts';
 import { followFile } from './follow-file.ts';
@@ -21,6 +23,9 @@ export class OpenFile implements FilePlace {
   /** A Java file shows the offer to run or convert it only between a paste and its save, or on request. */
   readonly offersJava = signal(false);
   #wasLocked = false;
+  readonly #earlier: EarlierVersions;
+  /** The text that the editor's last diff started from. */
+  #replaced: string | undefined;
   readonly #unfollow: () => void;
 
   constructor(place: FilePlace, content: string, context: EditorContext) {
@@ -29,6 +34,7 @@ export class OpenFile implements FilePlace {
     this.machine = machine;
     this.path = path;
     this.name = baseName(path);
+    this.#earlier = new EarlierVersions(context.lesson.id, this.id);
     const { files } = context.sandbox();
     this.editor = new CodeEditor({
       path,
@@ -38,6 +44,7 @@ export class OpenFile implements FilePlace {
         if (this.editor.isDirty) context.drafts.keep(this.id, this.editor.content);
         else if (this.isUnsaved.value) context.drafts.drop(this.id);
         if (this.isUnsaved.value && !this.editor.isDirty) this.offersJava.value = false;
+        this.#keepReplaced(context);
         this.isUnsaved.value = this.editor.isDirty;
         this.version.value += 1;
         if (this.#wasLocked) this.status.value = '';
@@ -54,6 +61,7 @@ export class OpenFile implements FilePlace {
       onQuit: (isForced) => context.close(this, isForced),
       onSave: (text) => this.#write(text, context),
     });
+    if (this.earlierVersions.length > 0) this.status.value = context.words.hasEarlierVersions;
     this.#restoreDraft(context);
     this.#unfollow = followFile(files, place, (text) => this.editor.fileChanged(text));
     // The text stays editable while the compiler loads, and without it.
@@ -67,6 +75,10 @@ export class OpenFile implements FilePlace {
 
   get isJava(): boolean {
     return this.path.endsWith('.java');
+  }
+
+  get earlierVersions(): readonly EarlierVersion[] {
+    return this.#earlier.all.filter(({ text }) => text !== this.editor.content);
   }
 
   isIn({ machine, path }: FilePlace): boolean {
@@ -83,9 +95,20 @@ export class OpenFile implements FilePlace {
     const draft = drafts.read(this.id);
     if (draft === undefined) return;
     drafts.drop(this.id);
+    // A draft displaces nothing, because the file keeps its text.
+    this.#replaced = this.editor.content;
     this.editor.replace(draft);
     this.editor.closeDiff();
     if (this.editor.isDirty) this.status.value = words.draftIsBack;
+  }
+
+  /** *Undo* ends with the next keystroke, so the replaced text is also stored. */
+  #keepReplaced({ lesson }: EditorContext): void {
+    const text = this.editor.diff?.before;
+    if (text === this.#replaced) return;
+    this.#replaced = text;
+    if (text !== undefined && text !== originalText(lesson, this.machine, this.path))
+      this.#earlier.add({ replacedAtMs: Date.now(), text });
   }
 
   async #write(text: string, { sandbox, runner, words, drafts }: EditorContext): Promise<void> {

@@ -10,13 +10,14 @@ vi.mock('virtual:brokerlab/course', () => ({ course: {} }));
 test('a solution’s file for one machine replaces its file for all', async () => {
   const machines = ['admin', 'worker1'];
   const written = {};
+  const read = () => Promise.reject(new Error('ENOENT'));
   const write = async (machine, _path, content) => Object.assign(written, { [machine]: content });
   const lesson = {
     lab: { machines, editorFiles: [], steps: [{ id: 'one', undo: [], solution: [] }] },
     files: {},
     solutionFiles: { admin: { '/a.txt': 'own' }, '*': { '/a.txt': 'shared' } },
   };
-  await new LabSteps({ sandbox: { machines }, files: { write } }, { lesson }).solve('one');
+  await new LabSteps({ sandbox: { machines }, files: { read, write } }, { lesson }).solve('one');
   expect(written).toEqual({ admin: 'own', worker1: 'shared' });
 });
 
@@ -119,3 +120,20 @@ test.for([
     expect(new TextDecoder().decode(await lab.files.read('worker2', path))).toBe(expected);
   },
 );
+
+test('only a solution’s file that replaces the learner’s work opens in the editor', async () => {
+  const [mine, untouched, added] = ['a', 'b', 'c'].map((name) => `/home/learner/${name}.ts`);
+  const lesson = {
+    lab: oneStep,
+    files: { '*': { [mine]: 'stub', [untouched]: 'stub' } },
+    solutionFiles: { '*': { [mine]: 'solved', [untouched]: 'solved', [added]: 'solved' } },
+  };
+  const lab = bootLab(lesson, { worker1: { [mine]: 'mine' } });
+  const replaced = [];
+  const show = async (machine, path) => {
+    const before = new TextDecoder().decode(await lab.files.read(machine, path));
+    return { load: (after) => replaced.push([before, after]) };
+  };
+  await new LabSteps({ ...lab, editor: async () => ({ show }) }, { lesson }).solve('one');
+  expect(replaced).toEqual([['mine', 'solved']]);
+});

@@ -39,6 +39,21 @@ export async function prepareToSolve(
       await replaceFile(lab, program, original);
       if (edits.length > 0) await lab.exec(edits.join('\n'), { machine });
     }
+    await replaceBySolutionFiles(lab, lesson, machine);
+  }
+}
+
+/** Takes the solution's files through the editor where they replace the learner's work. */
+async function replaceBySolutionFiles(
+  lab: StepsLab,
+  lesson: Lesson,
+  machine: string,
+): Promise<void> {
+  for (const [path, solved] of Object.entries(textsOn(machine, lesson.solutionFiles))) {
+    const own = await readText(lab, machine, path);
+    if ([undefined, solved, originalText(lesson, machine, path)].includes(own)) continue;
+    // The editor refuses binary and huge files. They must not stop the solution.
+    await replaceFile(lab, { machine, path }, solved).catch(() => undefined);
   }
 }
 
@@ -65,7 +80,7 @@ async function missedFiles(
 /** Overwrites a file. If its text differs, the editor opens it first, so that *Undo* can restore it. */
 async function replaceFile(
   lab: StepsLab,
-  { machine, path }: LessonProgram,
+  { machine, path }: Pick<LessonProgram, 'machine' | 'path'>,
   text: string,
 ): Promise<void> {
   const isChanged = ((await readText(lab, machine, path)) ?? text) !== text;
