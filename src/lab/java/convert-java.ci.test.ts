@@ -114,6 +114,7 @@ test.each([
   ['wideSign', 'WordCount', 'Serdes.String(), Serdes.Long', 'Serdes.String()， Serdes.Long'],
   ['spelling', 'WordCount', 'toLowerCase', 'toLowercase'],
   ['spelling', 'WordCount', 'flatMapValues', 'flatmapValues'],
+  ['spelling', 'WordCount', 'flatMapValues', 'flatMapValue'],
   ['oldWindows', 'Hopping', 'ofSizeWithNoGrace', 'of'],
 ])('%s in %s is shown at its line, and the repair restores %j', (kind, name, right, wrong) => {
   const java = programs[name]!;

@@ -88,11 +88,12 @@ export class ClassPath {
     );
   }
 
-  /** Returns the name of a member that differs from `name` only in case. */
+  /** Returns the name of a member that differs from `name` only in case, or by a missing final s. */
   spellingOf(type: Type, name: string): string | undefined {
-    return this.memberNamesOf(type).find(
-      (each) => each !== name && each.toLowerCase() === name.toLowerCase(),
-    );
+    const names = this.memberNamesOf(type);
+    const wanted = [name.toLowerCase()];
+    if (!names.includes(name)) wanted.push(`${name.toLowerCase()}s`);
+    return names.find((each) => each !== name && wanted.includes(each.toLowerCase()));
   }
 
   memberNamesOf(type: Type): readonly string[] {
