@@ -60,7 +60,7 @@ export const zh: WorkbenchTexts = {
   closeSearch: '关闭查找',
   unsaved: '未保存',
   restoreVersion: '恢复我在 {time} 的版本',
-  hasEarlierVersions: '这个文件被替换前的版本，可以在编辑器的 ⋯ 菜单里恢复。',
+  hasEarlierVersions: '可以从右上角的菜单恢复这个文件之前的版本。',
   findInFile: '查找和替换',
   downloadFile: '下载 {name}',
   restartProgram: '重启',

@@ -22,7 +22,7 @@ export class OpenFile implements FilePlace {
   readonly status = signal('');
   /** A Java file shows the offer to run or convert it only between a paste and its save, or on request. */
   readonly offersJava = signal(false);
-  #wasLocked = false;
+  #endsStatusOnEdit = false;
   readonly #earlier: EarlierVersions;
   /** The text that the editor's last diff started from. */
   #replaced: string | undefined;
@@ -47,21 +47,24 @@ export class OpenFile implements FilePlace {
         this.#keepReplaced(context);
         this.isUnsaved.value = this.editor.isDirty;
         this.version.value += 1;
-        if (this.#wasLocked) this.status.value = '';
-        this.#wasLocked = false;
+        if (this.#endsStatusOnEdit) this.status.value = '';
+        this.#endsStatusOnEdit = false;
       },
       onInput: (text) => {
         if (/\bvoid main\b|new (StreamsBuilder|Topology)\b/.test(text))
           this.offersJava.value = true;
       },
       onLocked: () => {
-        this.#wasLocked = true;
+        this.#endsStatusOnEdit = true;
         this.status.value = context.words.editLocked;
       },
       onQuit: (isForced) => context.close(this, isForced),
       onSave: (text) => this.#write(text, context),
     });
-    if (this.earlierVersions.length > 0) this.status.value = context.words.hasEarlierVersions;
+    if (this.earlierVersions.length > 0) {
+      this.#endsStatusOnEdit = true;
+      this.status.value = context.words.hasEarlierVersions;
+    }
     this.#restoreDraft(context);
     this.#unfollow = followFile(files, place, (text) => this.editor.fileChanged(text));
     // The text stays editable while the compiler loads, and without it.
