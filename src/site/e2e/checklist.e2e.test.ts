@@ -250,4 +250,9 @@ test('Undo restores a script that Show me has replaced, and so does the menu aft
   await page.getByRole('button', { name: 'More actions for order.sh' }).click();
   await page.getByRole('button', { name: 'Restore my version' }).click();
   await expect.poll(() => exec(page, 'cat ~/order.sh')).toBe(own);
+
+  await exec(page, 'echo third > ~/order.sh');
+  await page.locator('.diff-added', { hasText: 'third' }).waitFor();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => exec(page, 'cat ~/order.sh')).toBe(own);
 });

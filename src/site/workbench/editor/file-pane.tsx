@@ -118,6 +118,8 @@ function FileMenu({ file, context }: Omit<FileProps, 'isSeen'>): VNode {
   };
   const restore = (earlier: string): void => {
     editor.replace(earlier);
+    // This is the learner's own text again, so the next replacement must keep it.
+    editor.closeDiff();
     void editor.save().then(() => editor.focus());
   };
   const toggleViKeys = () => void context.useViKeys(!hasViKeys).then(() => editor.focus());
