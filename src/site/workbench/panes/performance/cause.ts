@@ -19,16 +19,22 @@ export function causeOf({ diagnosis, kind, steady }: ListedRun): string {
     .join(' ');
 }
 
+/** The part of the cause that is the learner's own computer. A task does not hide it, since no setting would help. */
+export function warningOf(run: ListedRun): string {
+  const { diagnosis } = run;
+  if (diagnosis === undefined || !missedHardware(diagnosis)) return '';
+  return blamesComputer(diagnosis) ? causeOf(run) : starvation(diagnosis).join(' ');
+}
+
 type Finding = readonly [name: string, why: string];
 
 /** What makes a run's figures misleading comes before its limit. */
 function findingsOf(diagnosis: Diagnosis, kind: ListedRun['kind']): readonly Finding[] {
   const { limit, followerLag, lateMs } = diagnosis;
   const findings: Finding[] = [];
-  const blamesComputer = limit === 'computer' || limit === 'clientCpu' || limit === 'brokerCpu';
-  const isStarved = lateMs !== undefined && !blamesComputer;
+  const isStarved = lateMs !== undefined && !blamesComputer(diagnosis);
   const isSlowed = isStarved && (limit === undefined || missedHardware(diagnosis));
-  if (isSlowed) findings.push([text.starved, fill(text.starvedWhy, { ms: formatNumber(lateMs) })]);
+  if (isSlowed) findings.push(starvation(diagnosis));
   if (followerLag)
     findings.push([
       text.followersBehind,
@@ -39,6 +45,14 @@ function findingsOf(diagnosis: Diagnosis, kind: ListedRun['kind']): readonly Fin
     findings.push(reasonOf(diagnosis, text.clients[kind]));
   if (isStarved && !isSlowed) findings.push(['', text.starvedLatency]);
   return findings;
+}
+
+function blamesComputer({ limit }: Diagnosis): boolean {
+  return limit === 'computer' || limit === 'clientCpu' || limit === 'brokerCpu';
+}
+
+function starvation({ lateMs }: Diagnosis): Finding {
+  return [text.starved, fill(text.starvedWhy, { ms: formatNumber(lateMs) })];
 }
 
 function reasonOf({ limit, shares, wait, loads = [] }: Diagnosis, client: string): Finding {

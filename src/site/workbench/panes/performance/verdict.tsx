@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { usesScratch } from '../../../../course/model/perf/charted-run.ts';
-import { figuresOf, loadOf, measuresComputer } from '../../../../course/model/perf/compare-runs.ts';
+import { figuresOf, loadOf } from '../../../../course/model/perf/compare-runs.ts';
 import {
   bestRowOf,
   type Experiment,
@@ -11,7 +11,7 @@ import {
 import { hasFixedRate } from '../../../../course/model/perf/run-settings.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
 import { fill } from '../../../../ui/translate.ts';
-import { causeOf } from './cause.ts';
+import { causeOf, warningOf } from './cause.ts';
 import { toneOf } from './experiment-columns.tsx';
 import { formatMegabytes, formatNumber, text } from './format.ts';
 import { assignmentOf, nameOf, noteOn } from './setting-labels.ts';
@@ -35,17 +35,16 @@ export function Verdict({ experiment, row, hidesCause }: Props): VNode {
   const run = shownRunOf(row);
   const { lead, evidence, tone } = limitOf(experiment, row) ?? headlineOf(experiment, row);
   const cause = causeOf(run);
-  const isHidden =
-    hidesCause && !isAsked && run.diagnosis?.limit !== 'rate' && !measuresComputer([run]);
+  const isHidden = hidesCause && !isAsked && run.diagnosis?.limit !== 'rate';
+  const shown = isHidden && cause !== '' ? warningOf(run) : cause;
   const notes = experiment.varied.flatMap((name) => {
     const note = noteOn(name, run, text);
     return note ? fill(text.settingNote, { name: nameOf(name, text), note }) : [];
   });
   return (
     <p class="perf-verdict">
-      <b data-tone={tone}>{lead}</b>{' '}
-      {[evidence, ...notes, !isHidden && cause].filter(Boolean).join(' ')}{' '}
-      {isHidden && cause && <Button onClick={() => setAsked(true)}>{text.nameCause}</Button>}
+      <b data-tone={tone}>{lead}</b> {[evidence, ...notes, shown].filter(Boolean).join(' ')}{' '}
+      {shown !== cause && <Button onClick={() => setAsked(true)}>{text.nameCause}</Button>}
     </p>
   );
 }

@@ -1,0 +1,24 @@
+import { expect, test, vi } from 'vitest';
+import { causeOf, warningOf } from './cause.ts';
+
+vi.mock('virtual:brokerlab/course', () => ({ course: { texts: {} } }));
+
+const shares = { clientCpu: 0.9, brokerCpu: 0.2, disk: 0, network: 0, replicas: 0, quota: 0 };
+const runWith = (diagnosis) => ({ kind: 'producer', diagnosis: { shares, ...diagnosis } });
+const threads = { limit: 'setting', wait: { cause: 'threads', machine: 'worker1' } };
+
+test('on a busy computer, a task warns of the computer and keeps its answer', () => {
+  const run = runWith({ ...threads, lateMs: 2.2, followerLag: 900 });
+  expect(causeOf(run)).toMatch(/too busy.*900.*num\.io\.threads/);
+  expect(warningOf(run)).toMatch(/^Your computer is too busy.*2\.2 ms.*repeat the run\.$/);
+});
+
+test('on a quiet computer, a task warns of nothing', () => {
+  expect(warningOf(runWith(threads))).toBe('');
+});
+
+test('a task hides nothing if the computer is the limit', () => {
+  const run = runWith({ limit: 'computer', loads: [{ machine: 'worker1' }] });
+  expect(causeOf(run)).toContain('computer');
+  expect(warningOf(run)).toBe(causeOf(run));
+});
