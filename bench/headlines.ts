@@ -2,25 +2,39 @@ import type { BenchResults, Conditions, SectionName } from './results.ts';
 import { table } from './tables.ts';
 
 /** `row` is the start of a title in the section's table. That row has the figure, by default in its last cell. */
-type Headline = readonly [subject: string, SectionName, row: string, column?: number];
+type Headline = readonly [title: string, SectionName, row: string, column?: number];
 
 const ofLab: readonly Headline[] = [
-  ['*Start lab*', 'labStart', 'click to prompt'],
-  ['three nodes after a reload, ms to the first write', 'clusterReturn', 'KRaft'],
-  ['WordCount in a tab', 'tabStreams', 'TypeScript: a keystroke'],
-  ['', 'tabStreams', 'Java: a keystroke'],
-  ['', 'tabStreams', 'a saved edit'],
-  ['the performance test in a tab, records/s', 'tabDisk', 'localhost', 1],
-  ['', 'tabDisk', 'plain http', 1],
+  ['from *Start lab* to a prompt, ms', 'labStart', 'click to prompt'],
+  ['from a reload to the first write to three KRaft nodes, ms', 'clusterReturn', 'KRaft'],
+  [
+    'from a keystroke to the dry run’s result in TypeScript, ms',
+    'tabStreams',
+    'TypeScript: a keystroke',
+  ],
+  ['… in Java, ms', 'tabStreams', 'Java: a keystroke'],
+  ['from saving WordCount to its first new count, ms', 'tabStreams', 'a saved edit'],
+  [
+    'the producer test with one broker and `acks=1` on localhost, records/s',
+    'tabDisk',
+    'localhost',
+    1,
+  ],
+  ['… on plain http, records/s', 'tabDisk', 'plain http', 1],
+  ['… with three nodes and `acks=all` on localhost, records/s', 'tabDisk', 'three nodes', 1],
 ];
 const besideApache: readonly Headline[] = [
-  ['one broker on Node', 'heaps', 'records/s, best'],
-  ['', 'heaps', 'memory, default'],
-  ['', 'heaps', 'memory, smallest'],
-  ['three brokers on Node', 'clusters', 'acks=all, records/s'],
-  ['', 'clusters', 'acks=all without overlap'],
-  ['Kafka Streams', 'streams', 'WordCount'],
-  ['Kafka Connect', 'connect', 'file source'],
+  ['one broker’s throughput, against Java’s best heap', 'heaps', 'records/s, best'],
+  ['one broker’s memory, against Java’s default heap', 'heaps', 'memory, default'],
+  ['… against Java’s smallest sufficient heap', 'heaps', 'memory, smallest'],
+  ['three brokers’ throughput with `acks=all`', 'clusters', 'acks=all, records/s'],
+  [
+    '… with one Produce request of a connection at a time, as in Kafka',
+    'clusters',
+    'acks=all without overlap',
+  ],
+  ['WordCount’s throughput in Kafka Streams', 'streams', 'WordCount'],
+  ['a file source’s throughput in Kafka Connect', 'connect', 'file source'],
 ];
 
 export function processorOf({ processor }: Conditions): string {
@@ -38,7 +52,7 @@ export function nodeHeadlines(measured: Measured, linesOf: LinesOf): string[] {
   return [
     '## On Node, beside Apache Kafka',
     '',
-    '× is our figure divided by Apache Kafka’s. Brokers and clients share one machine, so the ratios do not predict those on production servers.',
+    'Each result is our figure divided by Apache Kafka’s. Brokers and clients share one machine, so the ratios do not predict those on production servers.',
     '',
     ...headlineTable(besideApache, measured, linesOf),
   ];
@@ -53,20 +67,22 @@ function headlineTable(
   const [first] = headlines.flatMap(([, section]) => measured[section] ?? []);
   if (first === undefined) return [];
   const rows = headlines.flatMap((headline) => {
-    const [subject, section, start, column = -1] = headline;
+    const [title, section, start, column = -1] = headline;
     if (measured[section]?.processor !== first.processor) return [];
     const line = linesOf(section).find((each) => each.includes(`| ${start}`)) ?? '';
     const cells = line.slice(2, -2).split(' | ');
-    const title = cells.find((cell) => cell.startsWith(start));
+    const row = cells.find((cell) => cell.startsWith(start));
     const figure = cells.at(column)?.split(', ')[0] ?? '';
-    if (title === undefined) return [];
-    if (ofLab.includes(headline)) return [[subject, title, figure]];
+    if (row === undefined) return [];
+    if (ofLab.includes(headline)) return [[title, figure]];
     // Without Java, a comparison has no ratio.
-    return /^\d+\.\d\d/.test(figure) ? [[subject, title, `× ${figure}`]] : [];
+    return /^\d+\.\d\d/.test(figure)
+      ? [[title + (/ \(\d+ MiB\)$/.exec(row)?.[0] ?? ''), figure]]
+      : [];
   });
   return [
     `Measured on ${first.cores} cores (${processorOf(first)}).`,
     '',
-    ...table(['subject', 'measure', 'result'], rows),
+    ...table(['measure', 'result'], rows),
   ];
 }

@@ -3,7 +3,7 @@ import { brokersSection } from './brokers.ts';
 import { clustersSection } from './cluster.ts';
 import { clusterReturnSection } from './cluster-return.ts';
 import { connectSection } from './connect.ts';
-import { fidelitySection } from './fidelity/fidelity.ts';
+import { fidelitySection } from './fidelity/fidelity-report.ts';
 import { groupsSection } from './groups.ts';
 import { labHeadlines, nodeHeadlines, processorOf } from './headlines.ts';
 import { heapsSection } from './heaps.ts';
@@ -40,7 +40,9 @@ export function toManualPage(results: BenchResults): string {
   return [
     '# Performance',
     '',
-    `\`npm run bench\` writes this page. The repository’s \`bench/RESULTS.md\` has the methods behind its first and last table, and all further measurements. ${conventions}`,
+    'This page shows how long a learner waits, how closely a lab’s results match Apache Kafka’s, and how our Kafka performs on Node. If you only want to know whether to believe a lab, read [How far to trust a result](WORKBENCH.md#how-far-to-trust-a-result).',
+    '',
+    `${conventions} \`npm run bench\` writes this page, and \`bench/RESULTS.md\` in the repository has the remaining methods and measurements.`,
     '',
     ...labHeadlines(results.measured, linesOf),
     ...linesOf('fidelity'),

@@ -24,6 +24,9 @@ interface Change {
 
 /** Experiments that share a cluster. A piece takes two to three minutes in each place. */
 export interface Piece {
+  /** The heading of its table, and what a reader needs to know about its rows. */
+  readonly title: string;
+  readonly about: string;
   /** From worker3 to the other brokers, each way. */
   readonly delayMs: number;
   readonly isOnlyInLab?: boolean;
@@ -162,6 +165,8 @@ export const warmUp: Experiment = ['warm-up', spread(6, 3), p99({ records: 30_00
 
 export const lessonPieces: Readonly<Record<string, Piece>> = {
   links: {
+    title: 'Full links',
+    about: 'One producer writes as fast as it can.',
     delayMs: 0,
     experiments: [
       ['1 partition, 1 replica, MB/s', spread(1, 1), throughput({ records: 60_000 })],
@@ -182,6 +187,8 @@ export const lessonPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   clients: {
+    title: 'More clients',
+    about: 'Several clients share the links. Each figure is the total that the producers write.',
     delayMs: 0,
     experiments: [
       ['6 partitions, 2 replicas, MB/s', spread(6, 2), throughput({ records: 90_000 })],
@@ -191,6 +198,8 @@ export const lessonPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   distance: {
+    title: 'A distant follower',
+    about: 'One follower is 20 ms away from the other brokers.',
     delayMs: 20,
     experiments: [
       ['distant follower, MB/s', far, throughput({ records: 4000 })],
@@ -215,6 +224,8 @@ export const lessonPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   latency: {
+    title: 'Latency',
+    about: 'One follower is 20 ms away. The two rows on fetches use a topic without followers.',
     delayMs: 20,
     experiments: [
       ['end to end, p50 ms', far, endToEnd(100, 'all', 50)],
@@ -226,6 +237,9 @@ export const lessonPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   target: {
+    title: 'Latency at a fixed rate',
+    about:
+      'The first two rows write to one replica. The others have a follower that is 20 ms away.',
     delayMs: 20,
     experiments: [
       ['200 records/s from a cold start, p99 ms', spread(1, 1), p99({ records: 1000, rate: 200 })],
@@ -240,6 +254,8 @@ export const lessonPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   recovery: {
+    title: 'Recovery',
+    about: 'A distant follower restarts, and catches up while a producer writes.',
     delayMs: 20,
     experiments: [
       ['catching up under 1 MB/s, s', spread(6, 3), catchUp(1000)],
@@ -247,6 +263,9 @@ export const lessonPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   disk: {
+    title: 'Slow disks',
+    about:
+      'The lab limits each broker’s disk. Each figure is from a whole run, and is compared with arithmetic.',
     delayMs: 0,
     isOnlyInLab: true,
     experiments: [
@@ -260,6 +279,8 @@ export const lessonPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   repeats: {
+    title: 'Repeated runs',
+    about: 'The same test runs five times on full links. Each figure is from a whole run.',
     delayMs: 0,
     isOnlyInLab: true,
     experiments: [

@@ -4,8 +4,6 @@ import { coresInUse } from '../../src/package/integration/recording/quiet-comput
 import type { ApacheKafka } from '../../src/testing/processes/apache-kafka.ts';
 import { projectRoot } from '../../src/testing/project-root.ts';
 import { BenchError } from '../bench-error.ts';
-import { medianOf, table } from '../tables.ts';
-import { withRange } from '../turns.ts';
 import { startApache } from './apache-cluster.ts';
 import { lessonPieces, type Piece, warmUp } from './experiments.ts';
 import { type LimitedCluster, server } from './limited-cluster.ts';
@@ -16,14 +14,14 @@ import { startInTab } from './tab-cluster.ts';
 /** By `piece:place`. */
 export type FidelityFigures = Readonly<Record<string, PieceFigures>>;
 
-interface PieceFigures {
+export interface PieceFigures {
   /** The cores that other programs used just before. */
   readonly otherCores: number;
   readonly byTitle: Readonly<Record<string, readonly number[]>>;
 }
 
-const pieces = { ...lessonPieces, ...settingsPieces };
-const places = ['kafka', 'tab', 'http'];
+export const pieces = { ...lessonPieces, ...settingsPieces };
+export const places = ['kafka', 'tab', 'http'];
 const ordersScript = 'lessons/01-performance/_presets/cluster/client/home/learner/make-orders.sh';
 
 /** Runs the lessons' experiments behind limited links. `words` select pieces and places. By default, all of them run. */
@@ -88,53 +86,4 @@ async function measurePiece(
     console.log(`${place}: ${title}: ${figures.join(', ')}`);
   }
   return byTitle;
-}
-
-/** Returns an experiment's figure, or its factor if it has a base. */
-function figureOf(
-  piece: PieceFigures | undefined,
-  title: string,
-  base?: string,
-): number | undefined {
-  const [own, before] = [piece?.byTitle[title], base ? piece?.byTitle[base] : [1]];
-  return own && before && medianOf(own) / medianOf(before);
-}
-
-export function fidelitySection(figures: FidelityFigures): string[] {
-  const rows = Object.entries(pieces).flatMap(([name, { experiments }]) =>
-    experiments.flatMap(([title, , , change], index) => {
-      const cells = places.map((place) => figures[`${name}:${place}`]?.byTitle[title]);
-      const compared = places.map((place) =>
-        figureOf(figures[`${name}:${place}`], title, change?.base),
-      );
-      const [kafka, ...ours] = compared;
-      const ratios = ours.flatMap((each) => (each && kafka ? (each / kafka).toFixed(2) : []));
-      const shown = cells.map((values, at) => {
-        const factor = change?.base ? ` (× ${compared[at]?.toFixed(2)})` : '';
-        return values ? withRange(values) + factor : '';
-      });
-      return cells.some(Boolean)
-        ? [
-            [
-              index === 0 ? `*${name}*: ${title}` : title.replace(/^the same/, '…'),
-              ...shown,
-              (change?.base && ratios.length > 0 ? 'factors: ' : '') + ratios.join(', '),
-            ],
-          ]
-        : [];
-    }),
-  );
-  const loads = Object.values(figures).map(({ otherCores }) => Number(otherCores.toFixed(1)));
-  return [
-    '## A lab and Apache Kafka behind the same limits',
-    '',
-    `A word in italics begins a group of rows, which \`fidelity:WORD\` measures alone. Three brokers have 40 Mbit/s each way, except in *server* (no limit) and *tuned* (as in that lesson). Each Kafka is driven by its own tools, once, by default with \`acks=all\`. Apache Kafka runs in network namespaces with \`tc tbf\`, CUBIC and delayed IP packets. Distant means 20 ms each way. The background load was ${withRange(loads)} cores.`,
-    '',
-    '× is the factor by which a setting changes the result. Java’s tool spends its first five seconds on compiling, so *links*, *clients*, *distance* and *target* leave them out on both sides, except in the row that says cold. *server* and *acks* show seconds 5 to 10 of a run, and the producers of *guides* the first 5. An empty cell was not measured.',
-    '',
-    ...table(
-      ['experiment', 'Apache Kafka 3.8.0', 'tab', 'tab on plain http', 'tabs : Kafka'],
-      rows,
-    ),
-  ];
 }

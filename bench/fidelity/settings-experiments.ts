@@ -115,6 +115,9 @@ const json = '--payload-file orders.txt';
 /** Pairs of experiments that differ in one setting. */
 export const settingsPieces: Readonly<Record<string, Piece>> = {
   server: {
+    title: 'Socket buffers and I/O threads',
+    about:
+      'These links have no rate limit, and the distant producer uses `acks=1`. Each figure is from seconds 5 to 10 of a run.',
     delayMs: 0,
     experiments: [
       [
@@ -130,13 +133,13 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
         { prepare: (cluster) => arrange(cluster, { clientMs: 20 }) },
       ],
       [
-        'that producer with socket buffers of 2 MB',
+        'a distant producer with socket buffers of 2 MB',
         single,
         steady(`acks=1 ${large} send.buffer.bytes=2097152`),
         { base: titles.producer, prepare: (cluster) => cluster.restartWith(largeBuffers) },
       ],
       [
-        'that follower with socket buffers of 2 MB',
+        'a distant follower with socket buffers of 2 MB',
         copied,
         steady(large),
         { base: titles.follower, prepare: (cluster) => arrange(cluster, { followerMs: 20 }) },
@@ -159,6 +162,9 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   guides: {
+    title: 'Advice from tuning guides',
+    about:
+      'Each producer’s figure is from its first five seconds, which is enough to show the direction of a change.',
     delayMs: 20,
     experiments: [
       [titles.fetchers, `${copied},1:3,1:3,1:3`, brief('batch.size=65536')],
@@ -221,10 +227,13 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   tuned: {
+    title: 'The solution of *Tune the broker*',
+    about:
+      'Apache Kafka gets that lesson’s limits and settings, and a similar load. Each cell covers the five producers.',
     delayMs: 50,
     experiments: [
       [
-        '*Tune the broker* after a restart, highest latency (goal: 2,000), ms',
+        'after a restart, highest latency (goal: 2,000), ms',
         copied,
         shopLoad,
         {
@@ -257,6 +266,8 @@ export const settingsPieces: Readonly<Record<string, Piece>> = {
     ],
   },
   acks: {
+    title: 'Acknowledgements',
+    about: 'Each figure is from seconds 5 to 10 of a run.',
     delayMs: 0,
     experiments: [
       [titles.acks, spread, steady('acks=all')],
