@@ -65,6 +65,8 @@ export interface RunningClassroom {
   readonly joinCode: string;
   /** Whether the first class admits only learners with a personal code. */
   readonly isLocked: boolean;
+  /** Whether the first class is archived, so that its join code admits nobody. */
+  readonly isArchived: boolean;
   /** Opens every class, and adds classes. With one class, it is also that class's instructor's token. */
   readonly ownerToken: string;
   /** One for each class with which the server starts. For a class that another server leads, it is the first link's. */
@@ -194,6 +196,9 @@ function runningClassroom(
     },
     get isLocked() {
       return classes.classroom(0)?.isLocked ?? false;
+    },
+    get isArchived() {
+      return classes.classroom(0)?.isArchived ?? false;
     },
     get servers() {
       return classes.servers;

@@ -25,7 +25,7 @@ export interface ClassHosting {
 
 /** Opens a class as the `CLASSROOM_` variables say, and prints how to join. Rejects with StartError. */
 export async function hostClass(server: Server, hosting: ClassHosting): Promise<RunningClassroom> {
-  const { site, folder, origin, certificate, env } = hosting;
+  const { site, folder, origin, env } = hosting;
   if (!/^https?:\/\//.test(origin)) {
     throw new StartError(`CLASSROOM_URL must begin with http:// or https://, but is '${origin}'.`);
   }
@@ -45,7 +45,7 @@ export async function hostClass(server: Server, hosting: ClassHosting): Promise<
   });
   const { lang = 'en' } =
     site.lessons.find((lesson) => lesson.lang === 'en') ?? site.lessons[0] ?? {};
-  hosting.print(invitationTo(classroom, origin, certificate, lang));
+  hosting.print(invitationTo(classroom, hosting, lang));
   return classroom;
 }
 

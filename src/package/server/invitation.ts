@@ -1,20 +1,27 @@
+import { resolve } from 'node:path';
 import { renderUnicodeCompact } from 'uqr';
 import type { RunningClassroom } from '../../class/server/classroom.ts';
 import type { Certificate } from './certificate.ts';
 import { inLargeType } from './large-type.ts';
 
+interface Place {
+  readonly origin: string;
+  readonly folder: string;
+  readonly certificate: Certificate | undefined;
+}
+
 /** Returns the text for the instructor's terminal: the address, the join code and their own link. */
 export function invitationTo(
   classroom: RunningClassroom,
-  origin: string,
-  certificate: Certificate | undefined,
+  { origin, folder, certificate }: Place,
   lang: string,
 ): string {
   const joinUrl = `${origin}/class`;
   // With several classes, each has its own code.
-  const { instructorTokens, isLocked } = classroom;
-  const otherCode = isLocked ? 'their personal code' : 'the code that your page shows';
-  const code = instructorTokens.length === 1 && !isLocked ? classroom.joinCode : '';
+  const { instructorTokens, isLocked, isArchived } = classroom;
+  const otherCode =
+    isLocked && !isArchived ? 'their personal code' : 'the code that your page shows';
+  const code = instructorTokens.length === 1 && !isLocked && !isArchived ? classroom.joinCode : '';
   const links = instructorTokens.map((token) => `${origin}/${lang}/class/teach/#${token}`);
   const ownerLink = `${origin}/${lang}/class/teach/#${classroom.ownerToken}`;
   const owner = links.includes(ownerLink) ? '' : `\n  All classes     ${ownerLink}`;
@@ -34,7 +41,8 @@ ${renderUnicodeCompact(`${joinUrl}#${code}`)}
   Keep this link to yourself: it controls the class.
 
 Unless HOST limits it, everybody in this network can reach this server. ${encryption(origin, certificate)}
-Press Ctrl-C to close the class. It continues where it was when you start it again.
+The class's directory is ${resolve(folder)}
+Press Ctrl-C to close the class. It continues where it was when you start it again from here.
 `;
 }
 

@@ -8,7 +8,7 @@ import { download } from '../../frame/download.ts';
 import { FileField } from '../shared-views.tsx';
 import { safeName } from '../work/file-names.ts';
 import { RequestError } from './causes.ts';
-import { owning } from './owning.ts';
+import { owning, titleOf } from './owning.ts';
 import { Action, RequestForm } from './requests.tsx';
 import { teaching } from './teaching.ts';
 import { texts } from './texts.ts';
@@ -60,12 +60,13 @@ async function fillsFirstClass(message: OwnerMessage): Promise<boolean> {
 
 /** Returns the request, or '' if the owner takes it back. */
 async function restore({ text, title }: Checked): Promise<'' | (() => Promise<void>)> {
-  const isHere = Object.values(owning.classes.value).some(
+  const original = Object.values(owning.classes.value).find(
     (each) => each.title === title && each.learnerCount > 0 && !each.isArchived,
   );
+  const isHere = original !== undefined;
   if (isHere && !(await ask(texts.restoreAgainSure, texts.restoreAsNew))) return '';
   const copy = fill(texts.restoredTitle, {
-    title: title.slice(0, 50),
+    title: (original ? titleOf(original) : title).slice(0, 50),
     day: new Date().toLocaleDateString('sv'),
   });
   return async () => {
