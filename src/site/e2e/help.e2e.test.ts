@@ -39,7 +39,9 @@ async function open(path) {
 test('on plain http, three kinds of damage lead back to the learner’s own lab, without a solution', {
   timeout: 300_000,
 }, async () => {
-  const { page } = await open(`${site.insecureOrigin}/en/04-streams/02-wordcount-dsl/`);
+  const { page, press, says } = await open(
+    `${site.insecureOrigin}/en/04-streams/02-wordcount-dsl/`,
+  );
   const findsOwnWork = await leaveOwnWork(page, 'mine');
   await followText(page, 'topics');
   await untilCheckpoint(page, 'topics');
@@ -50,6 +52,13 @@ test('on plain http, three kinds of damage lead back to the learner’s own lab,
   }
   expect(new Set(causes).size).toBe(3);
   expect(await followText(page, 'run')).toMatchObject({ passed: true });
+
+  // No block says that its command runs or is done on machines that have gone.
+  const badges = page.locator('#run .run-badge');
+  await badges.and(page.locator('[data-state=running]')).first().waitFor();
+  await press('run', 'start');
+  await says('run', 'Ready');
+  await expect.poll(() => badges.allTextContents()).toEqual([]);
 });
 
 test('Apply names a stopped broker, and Undo brings back what it has replaced, also after a reload', async () => {

@@ -1,5 +1,5 @@
 import type { LessonContext } from '../../content/lesson-context.ts';
-import { labReset, labWanted, stepChecked } from '../../frame/page-signals.ts';
+import { labReset, labRewound, labWanted, stepChecked } from '../../frame/page-signals.ts';
 import type { LabHandle } from '../lab-handle.ts';
 import { connectEditable } from './command-source.ts';
 import { allBefore } from './marks.ts';
@@ -31,11 +31,10 @@ export function connectCommands(lab: LabHandle, context: LessonContext): void {
     const earlier = allBefore(checklist, 'lab-command');
     clearFailures((command) => earlier.includes(command));
   });
-  labReset.listen(() => {
-    for (const place of document.querySelectorAll(
-      ':is(lab-command, lab-stop) :is([data-run-state], [data-result])',
-    ))
-      place.replaceChildren();
+  labReset.listen(() => clearResults(document, ':is(lab-command, lab-stop)'));
+  labRewound.listen((reached) => {
+    for (const { id } of context.lesson.lab.steps.filter(({ id }) => !reached.includes(id)))
+      clearResults(document.getElementById(id), 'lab-command[data-phase=ended]');
   });
   for (const file of document.querySelectorAll<HTMLElement>('lab-file')) {
     file.querySelector('button')?.addEventListener('click', () => {
@@ -52,6 +51,11 @@ export function connectCommands(lab: LabHandle, context: LessonContext): void {
       void afterQueuedCommands().then(() => lab.openPage(page.dataset['url'] ?? ''));
     });
   }
+}
+
+function clearResults(parent: ParentNode | null, blocks: string): void {
+  const places = parent?.querySelectorAll(`${blocks} :is([data-run-state], [data-result])`);
+  for (const place of places ?? []) place.replaceChildren();
 }
 
 /** Writes the value that the learner has just chosen or typed into the command. */

@@ -1,8 +1,11 @@
 import type { ProcessReport } from '../../../base/telemetry.ts';
 
+/** The status after SIGKILL. */
+export const killed = 137;
+
 /** Whether SIGINT, SIGKILL or SIGTERM has ended the command. Learners and lessons send these on purpose. */
 export function wasStopped(status: number): boolean {
-  return [130, 137, 143].includes(status);
+  return [130, killed, 143].includes(status);
 }
 
 export function hasFailed(status: number): boolean {

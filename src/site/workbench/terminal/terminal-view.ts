@@ -8,7 +8,7 @@ import type { LessonTexts } from '../../i18n/en/lesson.ts';
 import type { Activity } from '../layout/pane.ts';
 import type { EditHow } from '../running-lab.ts';
 import type { SavedScreen } from '../saving/saved-screens.ts';
-import { hasFailed, isCrash } from './exit-status.ts';
+import { hasFailed, isCrash, killed } from './exit-status.ts';
 import { OutputMarks } from './output-marks.ts';
 import { markCommand, type OutputReader } from './output-reader.ts';
 import { printedLines } from './printed-lines.ts';
@@ -313,6 +313,8 @@ export class TerminalView {
   dispose(): void {
     this.interrupted.value = '';
     this.kill();
+    // If the machines have been replaced, no kernel is left to report the end.
+    if (this.shell.state === 'running') this.shell.end(killed);
     this.#observer.disconnect();
     this.#stopFont();
     this.#terminal.dispose();
