@@ -1,7 +1,7 @@
 export const en = {
   title: 'Your progress',
   intro:
-    'Your passed steps and edited files exist only in this browser. Export them as one file to move them to another computer. Topics and their records stay here.',
+    'Your passed steps and edited files are stored in this browser. Export them as one file to move them to another computer. Topics and their records stay here.',
   needsScript: 'Exporting and importing need JavaScript.',
   exportTitle: 'Export',
   has: 'Passed steps in this browser: {steps}. Edited files: {files}.',

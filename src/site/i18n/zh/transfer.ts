@@ -3,7 +3,7 @@ import type { en } from '../en/transfer.ts';
 export const zh: typeof en = {
   title: '学习进度',
   intro:
-    '已通过的步骤和改过的文件只保存在这个浏览器里。导出成一个文件，就能带到另一台电脑上。主题和其中的记录不会导出。',
+    '已通过的步骤和改过的文件保存在这个浏览器里。导出成一个文件，就能带到另一台电脑上。主题和其中的记录不会导出。',
   needsScript: '导出和导入需要启用 JavaScript。',
   exportTitle: '导出',
   has: '这个浏览器里有 {steps} 个已通过的步骤、{files} 个改过的文件。',
