@@ -52,7 +52,7 @@ await build({
     target: [...browserTargets],
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: { input: 'virtual:page' },
+    rolldownOptions: { input: 'virtual:page', checks: { bundlerTimings: false } },
   },
 });
 writeFileSync(join(outDir, listFile), JSON.stringify(group));

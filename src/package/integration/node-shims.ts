@@ -35,6 +35,11 @@ function resolve(id: string, importer = ''): string | undefined {
   return alias && wantsShims.test(withSlashes(importer)) ? withSlashes(alias) : undefined;
 }
 
+/** libdeflate requires `fs` and `path` only when it runs on Node. */
+function isNeverLoaded(id: string, importer = ''): boolean {
+  return /^(fs|path)$/.test(id) && withSlashes(importer).includes('/node_modules/libdeflate/');
+}
+
 /** With a filter, a bundler resolves all other imports without calling JavaScript. */
 const bareName = /^[\w:]+\/?$/;
 
@@ -42,17 +47,23 @@ const bareName = /^[\w:]+\/?$/;
 export const nodeShimsForVite = {
   name: 'node-shims',
   enforce: 'pre',
-  resolveId: { filter: { id: bareName }, handler: resolve },
+  resolveId: {
+    filter: { id: bareName },
+    handler: (id: string, importer?: string) =>
+      isNeverLoaded(id, importer) ? { id, external: true } : resolve(id, importer),
+  },
+  // Vite would take libdeflate's own directory for a missing asset.
+  transform: {
+    filter: { id: /libdeflate\.wasm\.mjs/ },
+    handler: (code: string) => code.replace("new URL('.'", "new URL(/* @vite-ignore */ '.'"),
+  },
 } as const;
 
 export const nodeShimsForEsbuild: Plugin = {
   name: 'node-shims',
   setup(build) {
-    // libdeflate requires these only when it runs on Node.
-    build.onResolve({ filter: /^(fs|path)$/ }, ({ importer }) =>
-      withSlashes(importer).includes('/node_modules/libdeflate/') ? { external: true } : undefined,
-    );
     build.onResolve({ filter: bareName }, ({ path, importer }) => {
+      if (isNeverLoaded(path, importer)) return { external: true };
       const target = resolve(path, importer);
       return target === undefined ? undefined : { path: target };
     });

@@ -9,16 +9,10 @@ import { labTypes, workerConfig } from './worker-config.ts';
 export function sourceConfig(): UserConfig {
   return {
     plugins: [nodeShimsForVite, nodeInDev, labTypes, withPrebuiltWorkers()],
+    // Some pages load the lab at once and others later, which is no reason for a warning.
+    build: { rolldownOptions: { checks: { ineffectiveDynamicImport: false } } },
     environments: {
-      client: {
-        build: {
-          rolldownOptions: {
-            // Some pages load the lab at once and others later, which is no reason for a warning.
-            checks: { ineffectiveDynamicImport: false },
-            output: { codeSplitting: { groups: pageChunks } },
-          },
-        },
-      },
+      client: { build: { rolldownOptions: { output: { codeSplitting: { groups: pageChunks } } } } },
     },
     ...workerConfig(),
     optimizeDeps: {

@@ -58,6 +58,7 @@ export function workerConfig(...plugins: readonly Plugin[]): UserConfig {
       format: 'es',
       plugins: () => [nodeShimsForVite, labTypes, workerEntriesStayAlone, ...plugins],
       rolldownOptions: {
+        checks: { bundlerTimings: false },
         output: {
           codeSplitting: { groups: workerChunks },
           // The page's pattern, so that a file that both use is stored once.
