@@ -17,7 +17,9 @@ const hiddenFocus = `(async () => {
   const hasCursor = element.matches('input:not([type]), textarea, [contenteditable="true"]');
   const isColoured = element.matches('hr') && backgroundColor !== 'rgba(0, 0, 0, 0)';
   const isMarked = hasCursor || isColoured || outlineStyle !== 'none';
-  const { left, top, width, height } = element.getBoundingClientRect();
+  // Most of a long file is scrolled out of the editor.
+  const shown = element.closest('.cm-scroller') ?? element;
+  const { left, top, width, height } = shown.getBoundingClientRect();
   const isOnTop = [0.1, 0.5, 0.9].some((part) => {
     const found = document.elementFromPoint(left + width * part, top + height * part);
     return element.contains(found) || found?.contains(element);
