@@ -92,6 +92,14 @@ class WorkerPool {
   }
 
   fill(): void {
-    if (!hasEnded) this.#spare ??= this.#start();
+    if (hasEnded || this.#spare !== undefined) return;
+    const spare = this.#start();
+    this.#spare = spare;
+    // A worker reports a failed load only once, so a process that got it would wait forever.
+    spare.onerror = (event) => {
+      event.preventDefault();
+      this.#spare = undefined;
+      spare.terminate();
+    };
   }
 }

@@ -32,10 +32,18 @@ function startWorker(packages: readonly string[]): Promise<Compiler> {
   started ??= (async () => {
     const types = await typesOfPackages(packages);
     thread = new Worker(workerUrl, { type: 'module' });
+    const failed = new Promise<never>((_, reject) => {
+      thread?.addEventListener('error', () => reject(new Error('The type checker does not load.')));
+    });
     const worker: Compiler = wrap(thread);
-    await worker.start(types, lang);
+    await Promise.race([worker.start(types, lang), failed]);
     return worker;
-  })();
+  })().catch((error: unknown) => {
+    // The next editor tries again.
+    thread?.terminate();
+    started = undefined;
+    throw error;
+  });
   return started;
 }
 
