@@ -7,7 +7,7 @@ import { click } from '../../class/testing/class-pages.ts';
 import { hasNginx, startNginx } from '../../class/testing/nginx.ts';
 import { startServerProcess } from '../../class/testing/server-process.ts';
 import { lesson } from '../../class/testing/test-classroom.ts';
-import { chromiumOptions } from '../../testing/browser/chromium.ts';
+import { chromiumEvents, chromiumOptions } from '../../testing/browser/chromium.ts';
 import { pressInStep } from '../../testing/browser/step-buttons.ts';
 
 /** A frozen server, and then a stopped one. Each has a step whose programs have not run before. */
@@ -35,7 +35,7 @@ async function startLesson(setUp: 'http' | 'tls' | 'nginx') {
     locale: 'en',
   });
   onTestFinished(() => context.close());
-  context.setDefaultTimeout(50_000);
+  chromiumEvents.emit('context', context);
   const page = await context.newPage();
   await page.goto(`${origin}/en/class/teach/#${server.ownerToken}`);
   await page.goto(`${origin}/class#${await page.locator('.class-code').textContent()}`);
