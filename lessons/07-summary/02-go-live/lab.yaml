@@ -95,7 +95,8 @@ steps:
       wrong:
         # Edits the files, and restarts nothing.
         - fails: listeners
-          commands: [&open for n in 1 2 3; do ssh worker$n "sed -i 's|^listeners=.*|listeners=INTERNAL://worker$n:9092,APPS://worker$n:9094|' ~/server.properties"; done]
+          commands:
+            - &open for n in 1 2 3; do ssh worker$n "sed -i 's|^listeners=.*|listeners=INTERNAL://worker$n:9092,APPS://worker$n:9094|' ~/server.properties"; done
         - fails: rolled
           commands: [*open, *together, *three, wait-for-isr]
   login:
