@@ -16,7 +16,7 @@ export function fidelitySection(figures: FidelityFigures): string[] {
     '',
     'Unless a table says otherwise, three brokers have links of 40 Mbit/s each way, producers use `acks=all`, and a distant machine is 20 ms away. Each experiment ran once, with each Kafka’s own tools. Java’s tool spends its first five seconds on compiling, so the results of both sides leave those seconds out, unless the table or the row names them.',
     '',
-    `Apache Kafka 3.8.0 ran in network namespaces with \`tc tbf\`, CUBIC and delayed IP packets. Other programs used ${withRange(loads)} cores. “× 2” means that a setting has doubled the result.`,
+    `Apache Kafka 3.8.0 ran in network namespaces with \`tc tbf\`, CUBIC and delayed IP packets. Other programs used ${withRange(loads)} cores. “× 2” means that a setting has doubled the result. To repeat one table, pass the name above it to \`npm run bench --\`.`,
     '',
     ...Object.entries(pieces).flatMap(([name, piece]) => pieceSection(name, piece, figures)),
   ];
@@ -54,7 +54,7 @@ type Column = PieceFigures['byTitle'];
 function cellOf(column: Column, [title, , , change]: Experiment): string {
   const [own, before] = [column[title], column[change?.base ?? '']];
   if (own === undefined) return '';
-  return withRange(own) + (before ? ` (× ${ratioOf(own, before)})` : '');
+  return withRange(own) + (before ? ` (×\u00a0${ratioOf(own, before)})` : '');
 }
 
 function ratiosOf(columns: readonly Column[], [title]: Experiment): string {
