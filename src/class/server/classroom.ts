@@ -65,7 +65,7 @@ export interface RunningClassroom {
   readonly joinCode: string;
   /** Whether the first class admits only learners with a personal code. */
   readonly isLocked: boolean;
-  /** Whether the first class is archived, so that its join code admits nobody. */
+  /** Whether the first class is archived. An archived class rejects its join code. */
   readonly isArchived: boolean;
   /** Opens every class, and adds classes. With one class, it is also that class's instructor's token. */
   readonly ownerToken: string;
