@@ -71,7 +71,7 @@ export async function countsOfSentence(lab: Lab) {
   return passIf(count > 0, 'updates', { count });
 }
 
-/** A monitor knows the lag only of partitions for which the group has an offset. */
+/** The group commits an offset, and so has a lag, only for partitions that it has read. */
 export async function readsEveryPartition(lab: Lab) {
   const counts = await lab.kafka.records('outputTopic', { values: 'long' });
   const times = new Set(counts.map(({ timestamp }) => timestamp));
@@ -82,9 +82,19 @@ export async function readsEveryPartition(lab: Lab) {
   return partition === undefined ? pass() : fail('idle', { partition });
 }
 
+/** Without an offset, a monitor shows no lag. A checkpoint or a reload can come before the program's first commit. */
+export async function hasOffsets(lab: Lab) {
+  const unknown = (await lab.kafka.positions('streams-wordcount', 'inputTopic')).find(
+    ({ committed, lag }) => committed === undefined && lag > 0,
+  );
+  return unknown ? fail('no-offset', { partition: unknown.partition }) : pass();
+}
+
 export async function fallenBehind(lab: Lab) {
   const lag = await lagOf(lab, 'streams-wordcount', 'inputTopic');
-  return passIf(lag >= 1000, 'lag', { lag });
+  if (lag < 1000) return fail('lag', { lag });
+  const offsets = await hasOffsets(lab);
+  return offsets.outcome === 'pass' ? pass('lag', { lag }) : offsets;
 }
 
 /** A repair in the next step does not undo this one: a partition that has lost its leader has a later epoch. */

@@ -22,6 +22,7 @@ predictions:
     measure: {cluster: election}
 conditions:
   two-brokers: {code: hasBrokers, with: 2}
+  committed: {code: hasOffsets}
   rising: {code: countsRise}
   rising-again: {code: replicatedCountsRise}
 steps:
@@ -198,6 +199,8 @@ steps:
     checks:
       behind: {code: fallenBehind}
     solution:
+      - {restart: node ~/wordcount/WordCount.ts, terminal: program}
+      - waitFor: committed
       - stop: program
       - kafka-producer-perf-test.sh --topic inputTopic --payload-file ~/sentences.txt --num-records 1000 --throughput -1 --producer-props bootstrap.servers=worker1:9092
   alert:

@@ -29,7 +29,7 @@ const components: Readonly<Record<string, string>> = {
   RecordPath: '',
   RunChart: 'kind? caption only?',
   Step: 'id',
-  Stop: 'terminal',
+  Stop: 'terminal waitFor?',
   Timeline: 'of caption',
   TopicDrawing: 'topic caption',
   Transcript: 'name caption',

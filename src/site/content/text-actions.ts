@@ -35,9 +35,9 @@ export function actionsAt(cue: Cue, lab: LabFile): readonly Action[] {
   const { id = '', terminal = '', waitFor } = cue.attributes;
   const step = lab.steps[cue.step];
   if (cue.name === 'ByHand') return (step && handworkOf(step)[id]) ?? [];
-  if (cue.name === 'Stop') return [{ stop: terminal }];
-  if (cue.name !== 'Command') return [];
-  return [...(waitFor === undefined ? [] : [{ waitFor }]), ...runsOf(cue, lab)];
+  const waits = waitFor === undefined ? [] : [{ waitFor }];
+  if (cue.name === 'Stop') return [...waits, { stop: terminal }];
+  return cue.name === 'Command' ? [...waits, ...runsOf(cue, lab)] : [];
 }
 
 /** A command runs once for each of its values and machines. */

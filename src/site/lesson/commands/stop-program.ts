@@ -1,5 +1,6 @@
 import { say, setPhase, showBadge } from './command-result.ts';
 import { type Block, findMissingSteps, offerEarlierSteps } from './earlier-steps.ts';
+import { waitForCondition } from './wait-for-condition.ts';
 
 /** Does what the button of a `<Stop>` asks for. */
 export async function stopProgram(block: Block): Promise<void> {
@@ -9,6 +10,7 @@ export async function stopProgram(block: Block): Promise<void> {
   try {
     const early = await findMissingSteps(block);
     if (early) return offerEarlierSteps(block, early, () => void stopProgram(block));
+    if ('waitFor' in command.dataset) await waitForCondition(block);
     await lab.perform(command.closest('.step')?.id ?? '', [
       { stop: command.dataset['stop'] ?? '' },
     ]);
