@@ -98,7 +98,8 @@ export const en = {
   partlyKept: 'Your newest records are not saved.',
   inTabNotKept: 'Runs in this tab. Your work is lost when you leave.',
   webcontainer: 'Runs in a WebContainer. Your work is saved.',
-  filesInMemory: 'This browser gives the lab no disk space, so its files stay in memory.',
+  filesInMemory:
+    'This browser gives the lab no disk space, so it has less room for records. A private window also deletes your work when you close it.',
   providerFallback:
     'No WebContainer is available here, so the lab runs in this tab. All lessons work there too. ({reason})',
   labLost:
