@@ -29,14 +29,27 @@ test('the tour’s lag is one that EFAK can show, although WordCount has not com
   });
 
   const stop = page.locator('#lag lab-stop');
-  await stop.locator('[data-action="run"]').click();
-  await stop.getByText('WordCount has committed its offsets').waitFor();
+  const press = async () => {
+    await stop.locator('[data-action="run"]').click();
+    await stop.getByText('WordCount has committed its offsets').waitFor();
+  };
+  await press();
+  const cancel = await stop.getByRole('button', { name: 'Cancel' }).elementHandle();
+  // A second click joins the same wait, so that the first Cancel button still ends it.
+  await press();
+  await cancel.click();
+  await stop.getByText('has not run').waitFor();
+
+  await press();
   await perform({ restart: 'node ~/wordcount/WordCount.ts', terminal: 'program' });
   await stop.locator('[data-state=passed]').waitFor({ timeout: 90_000 });
   await exec(send);
   expect(await check()).toMatchObject({ passed: true, found: 'The lag is 1000.' });
 
   await loseOffsets();
+  await press();
+  expect(await stop.innerText()).not.toContain('Stopped');
+  await stop.getByRole('button', { name: 'Cancel' }).click();
   await page.evaluate("lab.solve('lag')");
   expect(await check()).toMatchObject({ passed: true, found: 'The lag is 1000.' });
 });
