@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { openSite } from '../../testing/browser/open-site.ts';
+import { startFrom } from '../../testing/browser/wreck-step.ts';
 
 const site = await openSite();
 afterAll(() => site.close());
@@ -52,4 +53,18 @@ test('the tour’s lag is one that EFAK can show, although WordCount has not com
   await stop.getByRole('button', { name: 'Cancel' }).click();
   await page.evaluate("lab.solve('lag')");
   expect(await check()).toMatchObject({ passed: true, found: 'The lag is 1000.' });
+  await page.close();
+});
+
+test('after a trip back, the block no longer says that it has stopped the program', async () => {
+  const { page } = await site.open(`${site.insecureOrigin}/zh/09-tour/01-one-hour/#lag`, {
+    viewport: { width: 1366, height: 650 },
+  });
+  await page.evaluate("lab.start().then(() => lab.catchUp('lag'))");
+  const stop = page.locator('#lag lab-stop');
+  await stop.locator('[data-action="run"]').click();
+  await stop.locator('[data-state=passed]').waitFor({ timeout: 90_000 });
+
+  await startFrom(page, 'lag');
+  expect(await stop.innerText()).not.toContain('已停止');
 });

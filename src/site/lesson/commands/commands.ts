@@ -34,7 +34,7 @@ export function connectCommands(lab: LabHandle, context: LessonContext): void {
   labReset.listen(() => clearResults(document, ':is(lab-command, lab-stop)'));
   labRewound.listen((reached) => {
     for (const { id } of context.lesson.lab.steps.filter(({ id }) => !reached.includes(id)))
-      clearResults(document.getElementById(id), 'lab-command[data-phase=ended]');
+      clearResults(document.getElementById(id), ':is(lab-command, lab-stop)[data-phase=ended]');
   });
   for (const file of document.querySelectorAll<HTMLElement>('lab-file')) {
     file.querySelector('button')?.addEventListener('click', () => {
