@@ -69,7 +69,7 @@ test('a program changes nothing while it is typed, and cannot run for ever', asy
     ['/* nothing */', 'empty stores'],
   ]) {
     await edit(last, code);
-    await status.getByText(message).waitFor();
+    await expect.poll(() => status.textContent()).toContain(message);
     last = code;
   }
   expect(await rows()).toContain('teapot 2 new');
@@ -77,4 +77,39 @@ test('a program changes nothing while it is typed, and cannot run for ever', asy
     await exec('cat note; ls new stream child; pgrep -f "[d]ry-run"; grep pot wordcount/*.ts'),
   ).toBe('tea');
   expect(await exec(`kafka-topics.sh ${server} --list`)).not.toContain('leak');
+});
+
+test('a program may handle each refusal, and a run is not disturbed by the one before', async () => {
+  const { rows, edit } = await open('04-streams/02-wordcount-dsl/');
+  await edit(
+    'const builder',
+    `const { exec, spawn } = require('child_process');
+    const net = require('net');
+    const errors = await Promise.all([
+      (done) => exec('true', done),
+      (done) => spawn('true').on('error', done),
+      (done) => spawn('true', { stdio: 'ignore' }).on('error', done),
+      (done) => spawn('true', { stdio: 'inherit' }).on('error', done),
+      (done) => net.connect(9092, 'worker1').on('error', done),
+      (done) => net.createServer().on('error', done).listen(8000),
+      (done) => require('http').get('http://worker1').on('error', done),
+      (done) => require('dns').lookup('worker1', done),
+      (done) => fetch('http://worker1').catch(done),
+    ].map((start) => new Promise(start)));
+    let word = errors.filter((each) => each instanceof Error).length + ' times ' + errors[0].message;
+    for (const path of ['/etc', '/tmp']) await require('fs').promises.stat(path); /* more */
+    const builder`,
+  );
+  await edit('words(line))', '[word])');
+  await expect.poll(rows).toContain('9 times A dry run cannot start a process 2 new');
+
+  // The refusal comes after the run has ended, and starts a timer, as a client that retries does.
+  const retry = `word = 'first';
+    fetch('http://worker1').catch(() => setInterval(() => globalThis.onRetry?.()));`;
+  await edit('/* more */', retry);
+  await expect.poll(rows).toContain('first 2 new');
+  const next = `word = 'second'; globalThis.onRetry = () => { word = 'disturbed'; };
+    await require('timers/promises').setTimeout(20);`;
+  await edit(retry, next);
+  await expect.poll(rows).toContain('second 2 new');
 });

@@ -33,6 +33,7 @@ const discarded: Names = [
   'unlock',
 ];
 const ofNetwork: Names = ['connect', 'listen', 'resolveHost'];
+const ofChildren: Names = ['openPipe', 'openFd', 'spawn'];
 
 /** Returns the system calls of a dry run. It reads files, and its writes are discarded. Any call not listed here fails. */
 export function withoutEffects(handlers: Handlers<SystemCalls>): Handlers<SystemCalls> {
@@ -48,5 +49,6 @@ export function withoutEffects(handlers: Handlers<SystemCalls>): Handlers<System
 
 function discardOrRefuse(name: keyof SystemCalls): void {
   if (ofNetwork.includes(name)) throw new NetworkError('EHOSTUNREACH', 'A dry run has no network');
+  if (ofChildren.includes(name)) throw new ProcessError('A dry run cannot start a process');
   if (!discarded.includes(name)) throw new ProcessError(`A dry run cannot call ${name}`);
 }

@@ -16,6 +16,9 @@ interface SpawnOptions {
 }
 type Done = (error: unknown, stdout: string, stderr: string) => void;
 
+/** If the kernel refuses a pipe, the child emits `error`. A stream that nobody uses must not throw it again. */
+function leaveToChild(): void {}
+
 /** Output of a child. The descriptor exists once the kernel has made the pipe. */
 class OutputStream extends Readable {
   readonly #source: Promise<FdSource>;
@@ -23,6 +26,7 @@ class OutputStream extends Readable {
   constructor(source: Promise<FdSource>) {
     super();
     this.#source = source;
+    source.catch(leaveToChild);
   }
 
   override _read(): void {
@@ -41,6 +45,7 @@ class InputStream extends Writable {
   constructor(sink: Promise<FdSink>) {
     super();
     this.#sink = sink;
+    sink.catch(leaveToChild);
   }
 
   override _write(chunk: Buffer, _encoding: string, done: (error?: Error | null) => void): void {

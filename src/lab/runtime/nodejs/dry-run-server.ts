@@ -31,17 +31,22 @@ export async function serveDryRuns(onUncaught: OnUncaught): Promise<void> {
   Object.defineProperty(process, 'stdin', { value: Object.assign(new Readable(), { _read() {} }) });
   for (const name of hostGlobals) Object.defineProperty(globalThis, name, { value: undefined });
   const globals = new Set(Object.keys(globalThis));
+  const cleanUp = (): void => {
+    clearAll();
+    for (const emitter of [process, process.stdin]) emitter.removeAllListeners();
+    for (const name of Object.keys(globalThis))
+      if (!globals.has(name)) Reflect.deleteProperty(globalThis, name);
+  };
   onUncaught((error) => run?.fail(error));
   interceptStart(KafkaStreams, (application) => void run?.start(application));
   for await (const line of requests) {
     const request: DryRunRequest = JSON.parse(line);
     setRuntime({ context, handles, files: await files.scratch() });
+    // The last program's calls may have returned after its end, and so resumed it.
+    cleanUp();
     run = new DryRun(request);
     const report = await run.perform(() => reply('running'));
-    clearAll();
-    for (const emitter of [process, process.stdin]) emitter.removeAllListeners();
-    for (const name of Object.keys(globalThis))
-      if (!globals.has(name)) Reflect.deleteProperty(globalThis, name);
+    cleanUp();
     await reply(report);
   }
   context.exit(0);
