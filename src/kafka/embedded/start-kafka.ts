@@ -1,5 +1,4 @@
 import type { FileSystem } from '../../base/file-system.ts';
-import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { nodeProgramContext } from '../../base/host/nodejs/run-program.ts';
 import { MemoryFileSystem } from '../../base/host/virtual/memory-file-system.ts';
 import type { ProgramContext } from '../../base/program.ts';
@@ -14,6 +13,7 @@ import { newUuid } from '../protocol/uuid.ts';
 import { readMetaProperties } from '../storage/meta-properties.ts';
 import { codecsFor } from '../tools/tool.ts';
 import { advertisedBy, withAdvertised } from './advertised-listener.ts';
+import { addressesOf, explainBindError } from './broker-addresses.ts';
 import { withRegistry } from './embedded-registry.ts';
 import { errorLogger } from './error-logger.ts';
 import { type BrokerAddress, guestProperties } from './guest-listener.ts';
@@ -187,39 +187,6 @@ async function createTopics(
   } finally {
     admin.close();
   }
-}
-
-/** Rethrows an error. Kafka names the port and the reason of a failed bind only deep in the causes. */
-function explainBindError(error: unknown): never {
-  for (let each = error; each instanceof Error; each = each.cause) {
-    const where = /^Socket server failed to bind to (.*)/.exec(each.message)?.[1];
-    if (where === undefined) continue;
-    throw new Error(`Kafka cannot listen on ${where} Choose another port or host.`, {
-      cause: error,
-    });
-  }
-  throw error;
-}
-
-async function addressesOf({
-  brokers = 1,
-  host = 'localhost',
-  port,
-  guests,
-  advertised,
-}: KafkaOptions): Promise<readonly BrokerAddress[]> {
-  const addresses: BrokerAddress[] = [];
-  for (let nodeId = 1; nodeId <= brokers; nodeId += 1) {
-    addresses.push({
-      nodeId,
-      host,
-      clientPort: port ? port + nodeId - 1 : await freePort(),
-      controllerPort: await freePort(),
-      internalPort: advertised === undefined ? undefined : await freePort(),
-      guestPort: guests === undefined ? undefined : await freePort(),
-    });
-  }
-  return addresses;
 }
 
 function controlsOf(

@@ -1,0 +1,36 @@
+import { freePort } from '../../base/host/nodejs/free-port.ts';
+import type { BrokerAddress } from './guest-listener.ts';
+import type { KafkaOptions } from './kafka-options.ts';
+
+/** Rethrows an error. Kafka names the port and the reason of a failed bind only deep in the causes. */
+export function explainBindError(error: unknown): never {
+  for (let each = error; each instanceof Error; each = each.cause) {
+    const where = /^Socket server failed to bind to (.*)/.exec(each.message)?.[1];
+    if (where === undefined) continue;
+    throw new Error(`Kafka cannot listen on ${where} Choose another port or host.`, {
+      cause: error,
+    });
+  }
+  throw error;
+}
+
+export async function addressesOf({
+  brokers = 1,
+  host = 'localhost',
+  port,
+  guests,
+  advertised,
+}: KafkaOptions): Promise<readonly BrokerAddress[]> {
+  const addresses: BrokerAddress[] = [];
+  for (let nodeId = 1; nodeId <= brokers; nodeId += 1) {
+    addresses.push({
+      nodeId,
+      host,
+      clientPort: port ? port + nodeId - 1 : await freePort(),
+      controllerPort: await freePort(),
+      internalPort: advertised === undefined ? undefined : await freePort(),
+      guestPort: guests === undefined ? undefined : await freePort(),
+    });
+  }
+  return addresses;
+}
