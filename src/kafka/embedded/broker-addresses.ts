@@ -2,6 +2,30 @@ import { freePort } from '../../base/host/nodejs/free-port.ts';
 import type { BrokerAddress } from './guest-listener.ts';
 import type { KafkaOptions } from './kafka-options.ts';
 
+const attemptsMax = 3;
+
+/** Chooses the brokers' ports. Another program may take one before its broker listens, and `start` then gets new ones. */
+export async function onFreePorts<T>(
+  options: KafkaOptions,
+  start: (addresses: readonly BrokerAddress[]) => Promise<T>,
+): Promise<T> {
+  for (let attempt = 1; ; attempt += 1) {
+    const addresses = await addressesOf(options);
+    const chosenHere = addresses.flatMap((each) => [
+      options.port ? undefined : each.clientPort,
+      each.controllerPort,
+      each.internalPort,
+      each.guestPort,
+    ]);
+    try {
+      return await start(addresses);
+    } catch (error) {
+      const taken = Number(/:(\d+): Address already in use/.exec(String(error))?.[1]);
+      if (attempt === attemptsMax || !chosenHere.includes(taken)) throw error;
+    }
+  }
+}
+
 /** Rethrows an error. Kafka names the port and the reason of a failed bind only deep in the causes. */
 export function explainBindError(error: unknown): never {
   for (let each = error; each instanceof Error; each = each.cause) {
@@ -14,7 +38,7 @@ export function explainBindError(error: unknown): never {
   throw error;
 }
 
-export async function addressesOf({
+async function addressesOf({
   brokers = 1,
   host = 'localhost',
   port,

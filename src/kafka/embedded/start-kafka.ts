@@ -13,7 +13,7 @@ import { newUuid } from '../protocol/uuid.ts';
 import { readMetaProperties } from '../storage/meta-properties.ts';
 import { codecsFor } from '../tools/tool.ts';
 import { advertisedBy, withAdvertised } from './advertised-listener.ts';
-import { addressesOf, explainBindError } from './broker-addresses.ts';
+import { explainBindError, onFreePorts } from './broker-addresses.ts';
 import { withRegistry } from './embedded-registry.ts';
 import { errorLogger } from './error-logger.ts';
 import { type BrokerAddress, guestProperties } from './guest-listener.ts';
@@ -60,8 +60,14 @@ export async function startKafka(
   given: KafkaOptions | LooseKafkaOptions = {},
 ): Promise<EmbeddedKafka> {
   const options = readOptions(given);
+  return await onFreePorts(options, (addresses) => startAt(addresses, options));
+}
+
+async function startAt(
+  addresses: readonly BrokerAddress[],
+  options: KafkaOptions,
+): Promise<EmbeddedKafka> {
   const ctx = nodeProgramContext([]);
-  const addresses = await addressesOf(options);
   const files =
     options.folder === undefined ? new MemoryFileSystem({ clock: ctx.clock }) : ctx.files;
   if (options.folder !== undefined) await checkFolder(files, options.folder, addresses);
