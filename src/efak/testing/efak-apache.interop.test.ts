@@ -27,11 +27,14 @@ import { startEfakOnNode } from './efak-on-node.ts';
 import { LagStage, stagedStatuses } from './lag-causes.ts';
 
 const released = findApacheKafka({ fetch: false });
+const apacheClusters = [
+  ['Apache Kafka 3.8.0', released, startApache],
+  ['Apache Kafka 4.4.0', findApacheKafka4({ fetch: false }), startApache],
+] as const;
 /** Each cluster with the tools that write to it and show its lag. */
 const clusters = [
-  // Our brokers already respond like this release, so only `--slow` repeats the tests on it.
-  ...(process.env['TEST_SLOW'] ? [['Apache Kafka 3.8.0', released, startApache]] : []),
-  ['Apache Kafka 4.4.0', findApacheKafka4({ fetch: false }), startApache],
+  // Each of these takes two minutes.
+  ...(process.env['TEST_SLOW'] ? apacheClusters : []),
   ['three of our brokers', released, startOurs],
 ] as const;
 const records = 2_000;
