@@ -14,5 +14,8 @@ export interface DryRunRequest {
   readonly input: readonly InputRecord[];
 }
 
-/** `running` precedes each report. It says that the lab's own code has loaded, and the program's time counts. */
-export type DryRunReply = 'running' | DryRunReport;
+/**
+ * `running` precedes each report. It says that the lab's own code has loaded, and the program's time counts. `busy`
+ * refuses the request, because the previous program is still running.
+ */
+export type DryRunReply = 'running' | 'busy' | DryRunReport;

@@ -1,4 +1,4 @@
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { openDryRun } from '../../testing/browser/dry-run-page.ts';
 import { openSite } from '../../testing/browser/open-site.ts';
 
@@ -103,13 +103,24 @@ test('a program may handle each refusal, and a run is not disturbed by the one b
   await edit('words(line))', '[word])');
   await expect.poll(rows).toContain('9 times A dry run cannot start a process 2 new');
 
-  // The refusal comes after the run has ended, and starts a timer, as a client that retries does.
-  const retry = `word = 'first';
-    fetch('http://worker1').catch(() => setInterval(() => globalThis.onRetry?.()));`;
-  await edit('/* more */', retry);
-  await expect.poll(rows).toContain('first 2 new');
-  const next = `word = 'second'; globalThis.onRetry = () => { word = 'disturbed'; };
-    await require('timers/promises').setTimeout(20);`;
-  await edit(retry, next);
-  await expect.poll(rows).toContain('second 2 new');
+  const pidOf = (word: string) =>
+    vi.waitUntil(async () => new RegExp(`${word} (\\d+)`).exec((await rows()).join())?.[1], 50_000);
+  const next = `word = 'second ' + process.pid; globalThis.onRetry = () => { word = 'disturbed'; };
+    await require('timers/promises').setTimeout(50);`;
+  let last = '/* more */';
+  // Both programs retry after their run has ended. Only the one without a timer costs a new process.
+  for (const [retry, keepsProcess] of [
+    ["fetch('http://worker1').catch(() => setInterval(() => globalThis.onRetry?.()));", true],
+    [
+      "(function again() { globalThis.onRetry?.(); fetch('http://worker1').catch(again); })();",
+      false,
+    ],
+  ]) {
+    const first = `word = 'first ' + process.pid; ${retry}`;
+    await edit(last, first);
+    const pid = await pidOf('first');
+    await edit(first, next);
+    expect((await pidOf('second')) === pid).toBe(keepsProcess);
+    last = next;
+  }
 });

@@ -20,24 +20,28 @@ export class DryRunner {
 
   /** Rejects if the process cannot start. */
   run(request: DryRunRequest): Promise<DryRunReport> {
-    return this.#queue.run(async () => {
-      const process = this.#process ?? (await this.#start());
-      let timer: ReturnType<typeof setTimeout> | undefined;
-      const report = await new Promise<DryRunReport>((resolve) => {
-        this.#onReply = (reply) => {
-          if (reply === 'running') timer = setTimeout(() => this.#end('endless'), patienceMs);
-          else resolve(reply);
-        };
-        process.write(`${JSON.stringify(request)}\n`);
-      });
-      clearTimeout(timer);
-      return report;
-    });
+    return this.#queue.run(() => this.#send(request));
   }
 
   /** Ends the process after the pending runs. The next run starts a new one. */
   release(): void {
     void this.#queue.run(async () => this.#end('noStart'));
+  }
+
+  async #send(request: DryRunRequest): Promise<DryRunReport> {
+    const process = this.#process ?? (await this.#start());
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const report = await new Promise<DryRunReport | 'busy'>((resolve) => {
+      this.#onReply = (reply) => {
+        if (reply === 'running') timer = setTimeout(() => this.#end('endless'), patienceMs);
+        else resolve(reply);
+      };
+      process.write(`${JSON.stringify(request)}\n`);
+    });
+    clearTimeout(timer);
+    if (report !== 'busy') return report;
+    this.#end('noStart');
+    return await this.#send(request);
   }
 
   async #start(): Promise<SandboxProcess> {

@@ -16,8 +16,8 @@ interface SpawnOptions {
 }
 type Done = (error: unknown, stdout: string, stderr: string) => void;
 
-/** If the kernel refuses a pipe, the child emits `error`. A stream that nobody uses must not throw it again. */
-function leaveToChild(): void {}
+/** Prevents an unhandled rejection when `openPipe` fails. `ChildProcess` reports that failure in its `error` event. */
+function ignorePipeError(): void {}
 
 /** Output of a child. The descriptor exists once the kernel has made the pipe. */
 class OutputStream extends Readable {
@@ -26,7 +26,7 @@ class OutputStream extends Readable {
   constructor(source: Promise<FdSource>) {
     super();
     this.#source = source;
-    source.catch(leaveToChild);
+    source.catch(ignorePipeError);
   }
 
   override _read(): void {
@@ -45,7 +45,7 @@ class InputStream extends Writable {
   constructor(sink: Promise<FdSink>) {
     super();
     this.#sink = sink;
-    sink.catch(leaveToChild);
+    sink.catch(ignorePipeError);
   }
 
   override _write(chunk: Buffer, _encoding: string, done: (error?: Error | null) => void): void {

@@ -27,6 +27,10 @@ export async function serveDryRuns(onUncaught: OnUncaught): Promise<void> {
   const requests = createInterface({ input: process.stdin });
   const reply = (message: DryRunReply) => context.stdout.write(`${JSON.stringify(message)}\n`);
   let run: DryRun | undefined;
+  let pendingCalls = 0;
+  context.kernel.onPendingChange = (count) => {
+    pendingCalls = count;
+  };
   files.followOnDemand();
   Object.defineProperty(process, 'stdin', { value: Object.assign(new Readable(), { _read() {} }) });
   for (const name of hostGlobals) Object.defineProperty(globalThis, name, { value: undefined });
@@ -42,7 +46,11 @@ export async function serveDryRuns(onUncaught: OnUncaught): Promise<void> {
   for await (const line of requests) {
     const request: DryRunRequest = JSON.parse(line);
     setRuntime({ context, handles, files: await files.scratch() });
-    // The last program's calls may have returned after its end, and so resumed it.
+    // A system call that returns after a run has ended resumes that run's program.
+    if (run !== undefined && pendingCalls > Number(context.stdin.isReading)) {
+      await reply('busy');
+      continue;
+    }
     cleanUp();
     run = new DryRun(request);
     const report = await run.perform(() => reply('running'));
