@@ -4,9 +4,10 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { freePort } from '../../base/host/nodejs/free-port.ts';
+import { freePort, isFree } from '../../base/host/nodejs/free-port.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
 import { Admin } from '../client/admin/admin.ts';
+import { startPreferringPort } from './preferred-port.ts';
 import { startKafka } from './start-kafka.ts';
 
 vi.mock('../../base/host/nodejs/free-port.ts', { spy: true });
@@ -43,4 +44,15 @@ test('a port that the caller has chosen is tried only once', async () => {
   vi.mocked(freePort).mockClear();
   await expect(startKafka({ port })).rejects.toThrow(`cannot listen on localhost:${port}`);
   expect(freePort).toHaveBeenCalledOnce();
+});
+
+test('of two brokers that both find their preferred port free, one takes another', async () => {
+  const port = await freePort();
+  const first = await startPreferringPort(port, {});
+  onTestFinished(first.stop);
+  vi.mocked(isFree).mockResolvedValueOnce(true);
+  const second = await startPreferringPort(port, {});
+  onTestFinished(second.stop);
+  expect(first.bootstrapServers).toBe(`localhost:${port}`);
+  expect(second.bootstrapServers).not.toBe(first.bootstrapServers);
 });

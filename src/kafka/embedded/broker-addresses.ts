@@ -1,10 +1,11 @@
 import { freePort } from '../../base/host/nodejs/free-port.ts';
+import { bindErrorOf } from '../broker/network/startup-error.ts';
 import type { BrokerAddress } from './guest-listener.ts';
 import type { KafkaOptions } from './kafka-options.ts';
 
 const attemptsMax = 3;
 
-/** Chooses the brokers' ports. Another program may take one before its broker listens, and `start` then gets new ones. */
+/** Calls `start` with free ports. Retries with new ports if another process binds one of them first. */
 export async function onFreePorts<T>(
   options: KafkaOptions,
   start: (addresses: readonly BrokerAddress[]) => Promise<T>,
@@ -20,22 +21,20 @@ export async function onFreePorts<T>(
     try {
       return await start(addresses);
     } catch (error) {
-      const taken = Number(/:(\d+): Address already in use/.exec(String(error))?.[1]);
-      if (attempt === attemptsMax || !chosenHere.includes(taken)) throw error;
+      const taken = bindErrorOf(error)?.takenPort;
+      if (attempt === attemptsMax || taken === undefined || !chosenHere.includes(taken))
+        throw error;
     }
   }
 }
 
 /** Rethrows an error. Kafka names the port and the reason of a failed bind only deep in the causes. */
 export function explainBindError(error: unknown): never {
-  for (let each = error; each instanceof Error; each = each.cause) {
-    const where = /^Socket server failed to bind to (.*)/.exec(each.message)?.[1];
-    if (where === undefined) continue;
-    throw new Error(`Kafka cannot listen on ${where} Choose another port or host.`, {
-      cause: error,
-    });
-  }
-  throw error;
+  const bind = bindErrorOf(error);
+  if (bind === undefined) throw error;
+  throw new Error(`Kafka cannot listen on ${bind.detail} Choose another port or host.`, {
+    cause: error,
+  });
 }
 
 async function addressesOf({

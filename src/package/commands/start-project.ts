@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { isFree } from '../../base/host/nodejs/free-port.ts';
 import type { ExitCode } from '../../base/program.ts';
 import type { ProjectSettings } from '../../course/model/project-settings.ts';
-import { type EmbeddedKafka, startKafka } from '../../kafka/embedded/start-kafka.ts';
+import { startPreferringPort } from '../../kafka/embedded/preferred-port.ts';
+import type { EmbeddedKafka } from '../../kafka/embedded/start-kafka.ts';
 import { parentVariable } from './end-with-parent.ts';
 import { runScript } from './tools.ts';
 
@@ -36,7 +36,7 @@ async function startBroker(settings: ProjectSettings): Promise<EmbeddedKafka> {
     name,
     partitions,
   }));
-  const kafka = await startKafka({ topics, ...((await isFree(usualPort)) && { port: usualPort }) });
+  const kafka = await startPreferringPort(usualPort, { topics });
   const server = kafka.bootstrapServers;
   process.stdout.write(
     `Kafka runs at ${server}. Its tools work in a second terminal:\n` +

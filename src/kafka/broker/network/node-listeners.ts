@@ -11,7 +11,7 @@ import { connectionLimitsOf } from './connection-limits.ts';
 import type { IoThreads } from './io-threads.ts';
 import type { FrameRouter } from './request-router.ts';
 import { SocketServer } from './socket-server.ts';
-import { StartupError } from './startup-error.ts';
+import { BindError, StartupError } from './startup-error.ts';
 
 export interface NodeListeners {
   readonly sockets: SocketServer;
@@ -90,11 +90,8 @@ function refusing(
     const kind = error.code === 'ENOTFOUND' ? 'SocketException' : 'BindException';
     const bind = new StartupError(reason, `java.net.${kind}`);
     const where = `${host === '' ? '0.0.0.0' : host}:${port}`;
-    const socket = new StartupError(
-      `Socket server failed to bind to ${where}: ${reason}.`,
-      'org.apache.kafka.common.KafkaException',
-      bind,
-    );
+    const takenPort = error.code === 'EADDRINUSE' ? port : undefined;
+    const socket = new BindError(`${where}: ${reason}.`, takenPort, bind);
     const acceptor = `Unable to start acceptor for ListenerName(${name})`;
     logger.log('ERROR', 'kafka.network.DataPlaneAcceptor', acceptor, socket);
     const cause = new StartupError(acceptor, undefined, socket);
