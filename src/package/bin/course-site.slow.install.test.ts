@@ -6,9 +6,9 @@ import sirv from 'sirv';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { startStandIn } from '../../lab/testing/web-container/stand-in.ts';
-import { launchChromium } from '../../testing/browser/chromium.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 import { licencesFile } from '../integration/licences.ts';
+import { anotherProject, openPage } from '../testing/for-one-test.ts';
 import { guideCourse, packTarball, UserProject } from '../testing/user-project.ts';
 
 const project = new UserProject();
@@ -21,20 +21,6 @@ beforeAll(async () => {
 });
 afterAll(() => project.remove());
 afterAll(() => course.remove());
-
-async function openPage(url) {
-  const browser = await launchChromium();
-  onTestFinished(() => browser.close());
-  const page = await browser.newPage();
-  await page.goto(url);
-  return page;
-}
-
-function anotherProject() {
-  const other = new UserProject();
-  onTestFinished(() => other.remove());
-  return other;
-}
 
 test('the development server runs a lesson that is added later, with its picture and a typed package', async () => {
   const port = await freePort();

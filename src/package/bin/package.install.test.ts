@@ -1,10 +1,10 @@
 import { globSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { freePort } from '../../base/host/nodejs/free-port.ts';
-import { launchChromium } from '../../testing/browser/chromium.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 import { licencesFile } from '../integration/licences.ts';
+import { anotherProject, openPage } from '../testing/for-one-test.ts';
 import { examplesIn, packTarball, UserProject } from '../testing/user-project.ts';
 
 const project = new UserProject();
@@ -18,20 +18,6 @@ afterAll(() => project.remove());
 
 const filesOf = ({ folder }) =>
   readdirSync(join(folder, 'node_modules', 'brokerlab'), { recursive: true }).sort();
-
-async function openPage(url) {
-  const browser = await launchChromium();
-  onTestFinished(() => browser.close());
-  const page = await browser.newPage();
-  await page.goto(url);
-  return page;
-}
-
-function anotherProject() {
-  const other = new UserProject();
-  onTestFinished(() => other.remove());
-  return other;
-}
 
 test('the tarball installs one package of at most 75 MB', () => {
   const modules = join(project.folder, 'node_modules');
