@@ -31,6 +31,9 @@ test('a step that has passed in Java is re-checked in Java, after a switch back 
   expect(stdout).toBe('WordCountProcessor.java\n');
 
   await click(ada, 'Assignments', 'Submit');
+  const receipt = await ada.getByText('Submission received.').textContent();
+  expect(receipt).toContain('WordCountProcessor.java');
+  expect(receipt).not.toContain('.json');
   await owner.getByText('1 of 1 submitted').waitFor();
   await click(owner, 'Re-check all');
   await owner.getByRole('row', { name: /Ada.*re-checked/ }).waitFor();

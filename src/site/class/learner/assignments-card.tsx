@@ -8,12 +8,12 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { ask } from '../../frame/ask.ts';
 import { lang } from '../../i18n/page-language.ts';
-import { listOf } from '../../work/file-list.ts';
 import { flush, flushTab } from '../../work/flush.ts';
 import { hasGoneBack } from '../../work/lab-summary.ts';
 import { GradeAccount } from '../grade-account.tsx';
 import { timeText } from '../shared-views.tsx';
 import { collectFiles, lessonsOf, unsavedIn } from '../work/collect-work.ts';
+import { shownFiles } from '../work/shown-files.ts';
 import { AssignedSteps } from './assigned-steps.tsx';
 import { openStepsOf, questionBeforeSubmitting } from './before-submitting.ts';
 import { stampNow } from './class-clock.ts';
@@ -58,7 +58,7 @@ async function submit({ id, steps }: Assignment, base: string | null): Promise<Q
     stamp,
     ...(knowsBase && { base }),
   });
-  const names = namesOf(Object.values(files).flatMap((each) => Object.keys(listOf(each))));
+  const names = namesOf(Object.values(files).flatMap((each) => Object.keys(shownFiles(each))));
   const rest = leftOut.length === 0 ? '' : fill(texts.handInLeftOut, { names: namesOf(leftOut) });
   const receipt = `${names ? fill(texts.filesHandedIn, { names }) : texts.handedInNoFiles} ${rest}`;
   return { receipt, isLasting };

@@ -1,11 +1,11 @@
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { fill } from '../../../ui/translate.ts';
-import { listOf } from '../../work/file-list.ts';
 import { readProgress } from '../../work/progress-store.ts';
 import { assignable } from '../lesson-index.ts';
 import { part } from '../page-part.ts';
 import { type Fields, submitted } from '../shared-views.tsx';
+import { shownFiles } from '../work/shown-files.ts';
 import { saveHomework } from './save-homework.ts';
 import { texts } from './texts.ts';
 
@@ -22,7 +22,7 @@ async function readBegun(): Promise<readonly Begun[]> {
     assignable.map(async ({ id, title }) => {
       const { passedAtMs, files } = await readProgress({ id, contentHash: '' });
       const passed = Object.keys(passedAtMs).map((step) => `${id}#${step}`);
-      return { id, title, passed, fileCount: Object.keys(listOf(files)).length };
+      return { id, title, passed, fileCount: Object.keys(shownFiles(files)).length };
     }),
   );
   return all.filter(({ passed, fileCount }) => passed.length + fileCount > 0);

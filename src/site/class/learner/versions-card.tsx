@@ -6,8 +6,9 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { fill } from '../../../ui/translate.ts';
 import { lang } from '../../i18n/page-language.ts';
-import { type FileList, listOf } from '../../work/file-list.ts';
+import type { FileList } from '../../work/file-list.ts';
 import { readEditedFiles, unsavedIn } from '../work/collect-work.ts';
+import { shownFiles } from '../work/shown-files.ts';
 import { lessonTitle, loadTitles } from './course-titles.ts';
 import { namesOf, restoreFile } from './file-sync.ts';
 import { membership } from './membership.ts';
@@ -90,7 +91,7 @@ async function differingFiles(lesson: string, version: string): Promise<FileList
   const { files } = await request<SavedLesson>({ type: 'read-files', lesson, version });
   const current = await readEditedFiles(lesson);
   return Object.fromEntries(
-    Object.entries(listOf(files)).filter(([key, text]) => text !== current[key]),
+    Object.entries(shownFiles(files)).filter(([key, text]) => text !== current[key]),
   );
 }
 

@@ -6,7 +6,7 @@ import type { Assignment } from '../../../../class/work/work-schemas.ts';
 import { textsOn } from '../../../../course/model/lesson-files.ts';
 import { placeOf } from '../../../../course/model/machine-files.ts';
 import { Select } from '../../../../ui/controls/select.tsx';
-import { listOf } from '../../../work/file-list.ts';
+import { shownFiles } from '../../work/shown-files.ts';
 import { texts } from '../texts.ts';
 import { fetchLesson, fetchSubmission } from './submissions.ts';
 
@@ -27,7 +27,7 @@ async function readFiles(
   for (const [id, files] of Object.entries(await fetchSubmission(assignment, learner, handIn))) {
     // An update of the course may have removed the lesson.
     const start = (await fetchLesson(id).catch(() => undefined))?.files ?? {};
-    for (const [key, text] of Object.entries(listOf(files))) {
+    for (const [key, text] of Object.entries(shownFiles(files))) {
       const { machine, path } = placeOf(key);
       const name = `${machine}:${path.replace('/home/learner/', '~/')} (${id})`;
       all.push({ name, text, start: textsOn(machine, start)[path] ?? '' });

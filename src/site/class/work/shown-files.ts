@@ -1,0 +1,11 @@
+import { languagesPath } from '../../../course/model/java-lab.ts';
+import { placeOf } from '../../../course/model/machine-files.ts';
+import type { SavedFiles } from '../../../course/model/progress.ts';
+import { type FileList, listOf } from '../../work/file-list.ts';
+
+/** Returns the files to list for a person. The lab's record of code languages travels with them, but nobody wrote it. */
+export function shownFiles(files: SavedFiles): FileList {
+  return Object.fromEntries(
+    Object.entries(listOf(files)).filter(([key]) => placeOf(key).path !== languagesPath),
+  );
+}
