@@ -1,4 +1,4 @@
-import { unknownName } from '../../base/nearest-name.ts';
+import { nearestName, unknownName } from '../../base/nearest-name.ts';
 import type { LabFile } from '../../course/model/lesson.ts';
 import { DrawingError, parseDrawing } from './drawings/parse-drawing.ts';
 
@@ -70,11 +70,18 @@ export function* mistakesInText(text: string, lab?: LabFile): Generator<TextMist
     if (message !== undefined) yield { offset, message };
   }
   if (lab === undefined) return;
-  for (const id of Object.keys(lab.steps)) {
-    if (new RegExp(`<Step\\s+id=\\W+${id}['"]`).test(text)) continue;
-    yield { offset: text.trimEnd().length, message: `the text has no <Step id="${id}">` };
-  }
+  yield* missingSteps(text, lab);
   yield* unplacedHandwork(text, lab);
+}
+
+/** A misspelled id is reported where it stands, so its step does not count as missing. */
+function* missingSteps(text: string, lab: LabFile): Generator<TextMistake> {
+  const ids = Object.keys(lab.steps);
+  const meant = [...text.matchAll(/<Step\s+id=\W+([\w-]+)['"]/g)].map(([, id = '']) =>
+    nearestName(id, ids),
+  );
+  for (const id of ids.filter((each) => !meant.includes(each)))
+    yield { offset: text.trimEnd().length, message: `the text has no <Step id="${id}">` };
 }
 
 /** Returns the id of the step around a place in the text, or ''. */

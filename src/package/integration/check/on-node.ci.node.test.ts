@@ -115,6 +115,7 @@ test.for([
     },
     ['en.mdx:12', 'en.mdx:5', 'lab.yaml:2', 'lab.yaml:5'],
   ],
+  [{ 'en.mdx': text.replace('id="second"', 'id="secnod"') }, ['en.mdx:10']],
 ])('one run names all mistakes in the files, each once', async ([files, places]) => {
   const { output, canBuild } = await check(files);
   expect(output.match(/(?<=FAIL +)\S+:\d+/g).sort()).toEqual(places);
