@@ -55,8 +55,9 @@ export async function build(
   );
   const args = [join(installed('astro'), 'bin', 'astro.mjs'), 'build', '--outDir', buildFolder];
   const env = { NODE_ENV: 'production', [draftsVariable]: hasDrafts ? '1' : '', ...variables };
-  if ((await runScript(args, env, node)) !== 0)
-    throw new StartError('The build has failed or was interrupted.');
+  const exitCode = await runScript(args, env, node);
+  if (exitCode > 128) throw new StartError('The build was interrupted.');
+  if (exitCode !== 0) throw new StartError('The build has failed. Its error is above.');
 }
 
 function installed(name: 'astro' | 'playwright-core'): string {
