@@ -120,7 +120,7 @@ test.for([
     }
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').fill('lag');
-    await page.getByRole('option').first().waitFor();
+    await page.getByRole('dialog').getByRole('option').first().waitFor();
     expect(await problemsOf(page), 'the search').toEqual([]);
     await page.goto(site.origin + lesson.replace('/en/', `/${lang}/`));
     await page.click('[data-site-menu] summary');

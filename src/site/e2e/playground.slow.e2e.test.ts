@@ -116,7 +116,7 @@ test('without a network, the start page, the search, the playground and a link s
   await page.goto(cached.origin);
   await page.getByRole('button', { name: '搜索' }).click();
   await page.getByRole('dialog').getByRole('combobox').fill('分区');
-  await page.getByRole('option').first().click();
+  await page.getByRole('dialog').getByRole('option').first().click();
   await page.locator('#term-partition:target').waitFor();
   await page.goto(`${cached.origin}/zh/playground/?setup=single`);
   expect(await exec(page, 'jps')).toContain('Kafka');
