@@ -5,7 +5,8 @@ import { createServer, type Server } from 'node:http';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { untilLabIsSaved } from '../../src/lab/testing/saved-lab.ts';
-import type { Proof } from '../../src/package/integration/driver/prove-step.ts';
+import { labOn } from '../../src/package/integration/driver/lab-page.ts';
+import { type Proof, proveOpen } from '../../src/package/integration/driver/prove-step.ts';
 import type { BuiltSite, IndexedLesson } from '../../src/package/server/built-site.ts';
 import { listenLocally } from '../../src/testing/browser/listen-locally.ts';
 import { root, run } from '../lib.mjs';
@@ -18,7 +19,10 @@ export interface Release {
   readonly server: Server;
 }
 
-/** Presses Show me in half of the steps in `earlier`, replaces the site at the same address, and follows the text of the others. */
+/**
+ * Applies the solutions of half of the steps in `earlier`, and replaces the site at the same address. Then undoes the last
+ * solution if `earlier` has offered that, and follows the text of the open steps.
+ */
 export async function* finishAfterUpgrade(
   page: Page,
   lesson: IndexedLesson,
@@ -35,14 +39,29 @@ export async function* finishAfterUpgrade(
     await page.evaluate('lab.start()');
     for (const id of done)
       yield { ...(await showMe(page, id)), name: `${id}, in the earlier release` };
+    const offersUndo = (await page.locator('lesson-step [data-action="undo"]').count()) > 0;
+    const undone = offersUndo ? done.pop() : undefined;
     await untilLabIsSaved(page);
     served = current;
     await reload(page);
+    if (undone !== undefined) yield await undoSolution(page, undone);
     for (const step of lesson.steps.filter(({ id }) => !done.includes(id)))
       yield await readStep(page, lesson, step);
   } finally {
     host.close();
   }
+}
+
+/** After a reload, *Undo* is in the lab's menu. */
+async function undoSolution(page: Page, id: string): Promise<Proof> {
+  await page.getByRole('button', { name: /^(Options|选项)$/ }).click();
+  await page.locator('[data-popup="undo"]').click();
+  await page
+    .locator('.checkpoint-menu')
+    .getByRole('button', { name: /^(Undo|撤销)$/ })
+    .click();
+  await page.getByRole('button', { name: /^(Redo|重做)$/ }).waitFor({ timeout: 120_000 });
+  return { name: `${id}, undone after the upgrade`, problem: await proveOpen(labOn(page), id) };
 }
 
 /** Returns the built site of the changelog's latest release. The first call builds it from the clone's history. */
