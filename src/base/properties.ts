@@ -56,6 +56,9 @@ function problemIn(line: string): string | undefined {
   if (key !== undefined) return `a full-width ${separator} follows ${key}. Write =`;
   if (/^(\u3000+[\w.-]+|[\w.-]+\u3000)\s*=/.test(line))
     return 'the key has a full-width space. Remove it';
+  // Some editors save the zero bytes of such a line as spaces.
+  if (/^([\w.-] ){4,} *[=:] /.test(line))
+    return 'a space follows each letter, as in UTF-16 from >> in PowerShell. Type the line again';
   // Each further line of a private key would be logged as an unknown setting.
   if (/-BEGIN [A-Z ]+-(?!.*-END )/.test(line))
     return 'the PEM text is incomplete. End each of its lines but the last with a backslash';

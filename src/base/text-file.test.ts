@@ -47,3 +47,18 @@ test.each([
 ])('%s is refused with its line', (_, parts) => {
   expect(() => readProperties(Buffer.concat(parts))).toThrow(/^line 2: .*UTF-16/);
 });
+
+test('the message covers the zero byte after the last line break', () => {
+  const bytes = Buffer.concat([Buffer.from(first), wide(added)]);
+  expect(() => readProperties(bytes)).toThrow('Delete lines 2 to 3');
+});
+
+test.each([added, 'acks=all', 'ssl.client.auth = required\r\n'])(
+  'an appended %j is still refused after an editor has replaced its zero bytes with spaces',
+  (line) => {
+    const spaced = wide(line).map((byte) => byte || 0x20);
+    expect(() => readProperties(Buffer.concat([Buffer.from(first), spaced]))).toThrow(
+      /^line 2: .*UTF-16/,
+    );
+  },
+);

@@ -49,13 +49,18 @@ export function decodeText(
  * Throws TextFileError if only a part of the file is UTF-16. In Windows PowerShell, `>>` appends UTF-16 to any file, and
  * `Add-Content` appends single bytes. The appended lines would be read as unknown names, and so have no effect.
  */
-export function refuseMixedEncodings(bytes: Uint8Array): void {
+function refuseMixedEncodings(bytes: Uint8Array): void {
   const wide = utf16Of(bytes);
   const at = wide === undefined ? bytes.indexOf(0) : narrowPartOf(bytes, wide);
   if (at < 0) return;
+  const lineAt = (offset: number): number =>
+    new TextDecoder(wide).decode(bytes.subarray(0, offset)).split('\n').length;
+  // The second byte of a line break in UTF-16 makes a line that looks empty.
+  const [first, last] = [lineAt(at), lineAt(wide === undefined ? bytes.lastIndexOf(0) : at)];
+  const lines = first === last ? 'this line' : `lines ${first} to ${last}`;
   throw new TextFileError(
-    new TextDecoder(wide).decode(bytes.subarray(0, at)).split('\n').length,
-    'the file mixes UTF-16 with another encoding, as after >> in PowerShell. Retype this line, and save the file as UTF-8',
+    first,
+    `the file mixes UTF-16 with another encoding, as after >> in PowerShell. Delete ${lines}, type the text again, and save the file as UTF-8`,
   );
 }
 

@@ -55,3 +55,9 @@ test('a line that PowerShell has appended stops the start, and the file stays as
   expect(() => start()).toThrow(/system-config.properties, line \d+: .*UTF-16/);
   expect(text()).toBe(before);
 });
+
+test('a file that is saved as UTF-16 keeps its added lines', () => {
+  start('host=all');
+  writeFileSync(path, `\ufeff${text()}hidden=工资\r\n`, 'utf16le');
+  expect(start().settings).toEqual({ port: '1', hidden: '工资' });
+});

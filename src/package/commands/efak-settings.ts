@@ -3,9 +3,9 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { parseProperties } from '../../base/properties.ts';
+import { parseProperties, readProperties } from '../../base/properties.ts';
 import { StartError } from '../../base/start-error.ts';
-import { refuseMixedEncodings } from '../../base/text-file.ts';
+import { decodeTextFile } from '../../base/text-file.ts';
 
 const heading =
   '# `brokerlab efak` writes its flags here at each start. Lines that you add or change stay.';
@@ -23,17 +23,11 @@ const formerLines = [
 
 /**
  * Returns the user's lines, or undefined if the user has written the whole file. Each character of the result is one
- * byte, so that comments in any encoding survive. Throws StartError for a file that is partly UTF-16.
+ * byte, so that comments in any encoding survive. Throws StartError for a file that would be misread.
  */
 export function readEditedLines(path: string, flagged: readonly string[]): string | undefined {
   if (!existsSync(path)) return '';
-  const bytes = readFileSync(path);
-  try {
-    refuseMixedEncodings(bytes);
-  } catch (cause) {
-    throw new StartError(`${path}, ${(cause as Error).message}.`, { cause });
-  }
-  const lines = bytes
+  const lines = readSettings(path)
     .toString('latin1')
     .replace(/^\xef\xbb\xbf/, '')
     .split(/\r?\n/);
@@ -46,6 +40,17 @@ export function readEditedLines(path: string, flagged: readonly string[]): strin
   const first = lines.slice(0, lines.findIndex((line) => line.startsWith('efak.url=')) + 1);
   const written = formerLines.flatMap((form) => first.find((line) => form.test(line)) ?? []);
   return without(lines, [...written, ...flagged.map(asBytes)].map(checksumOf));
+}
+
+/** Converts UTF-16 to UTF-8. A refusal comes before `writeSettings` moves the user's lines, so its line number is theirs. */
+function readSettings(path: string): Buffer {
+  const bytes = readFileSync(path);
+  try {
+    readProperties(bytes);
+    return bytes.includes(0) ? Buffer.from(decodeTextFile(bytes)) : bytes;
+  } catch (cause) {
+    throw new StartError(`${path}, ${(cause as Error).message}.`, { cause });
+  }
 }
 
 export interface Settings {
