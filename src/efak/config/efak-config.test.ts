@@ -129,6 +129,12 @@ test('a blacklist under a misspelled cluster name hides its topics in every clus
   ]);
 });
 
+test('a cluster’s key without its prefix gets a hint', () => {
+  expect(textsOf({ ...kraft, 'efak.blacklist.topics': 'payroll' })).toEqual([
+    'ERROR unknown key efak.blacklist.topics; did you mean cluster1.efak.blacklist.topics?',
+  ]);
+});
+
 test('hostile names and values are only text', () => {
   const hostile = [
     '__proto__',

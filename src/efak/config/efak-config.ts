@@ -229,7 +229,8 @@ function checkKeys(
 
 /** A misspelled key of the blacklist is an error, because the topics would be readable. */
 function unknownKeyNote(key: string, known: readonly string[]): ConfigNote {
-  const nearest = nearestName(key, known);
+  const nearest =
+    known.find((each) => each.replace(/^[^.]*\./, '') === key) ?? nearestName(key, known);
   const hint = nearest === undefined ? '' : `; did you mean ${nearest}?`;
   const isProtection = /blacklist/i.test(`${key} ${nearest}`);
   return { level: isProtection ? 'ERROR' : 'WARN', text: `unknown key ${key}${hint}` };
