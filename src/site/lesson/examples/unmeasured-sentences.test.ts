@@ -7,7 +7,15 @@ test.each([
   ['<p>See <a title="a > b">this. It has <b>§</b></a> ms. Next.</p>', '<p>Next.</p>'],
   ['<p><a href="#" data-mark>It</a> has §.</p>', '<p><a hidden href="#" data-mark></a></p>'],
   ['<ul><li>One</li><li>§ ms</li></ul><p>It is §.</p>', '<ul><li>One</li></ul>'],
-  ['<tr><td>p99</td><td>§ ms</td></tr>', '<tr><td>p99</td><td></td></tr>'],
+  ['<tr><td>p99</td><td>§ ms</td></tr>', '<tr><td>p99</td><td>–</td></tr>'],
+  ['<p>It has approx. <span>§</span> bytes. Remember that.</p>', '<p>Remember that.</p>'],
+  ['<p>Ours has § bytes vs. Kafka’s 2,000. Keep it short.</p>', '<p>Keep it short.</p>'],
+  ['<p>Ask the admin. It has § bytes.</p>', '<p>Ask the admin. </p>'],
+  ['<div class="aside" role="note"> <p class="aside-title">Tip</p> <p>It has §.</p> </div>', ''],
+  [
+    '<div class="aside"><p class="aside-title">Tip</p><p>Look.</p><p>§</p></div>',
+    '<div class="aside"><p class="aside-title">Tip</p><p>Look.</p></div>',
+  ],
 ])('%s', (html, expected) => {
   expect(withoutUnmeasuredSentences(html.replaceAll('§', missingValue))).toBe(expected);
 });

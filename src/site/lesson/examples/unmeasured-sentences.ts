@@ -6,7 +6,10 @@ export const missingValue = '<!--unmeasured-->';
 const tag = /(<(?:"[^"]*"|[^">])*>)/;
 const inlineTag = /^<\/?(a|abbr|b|button|code|del|dfn|em|i|kbd|mark|small|span|strong|su[bp])[\s>]/;
 const emptyTag = /^<(!--|(br|img|wbr)\b)/;
-const sentenceEnd = /(?<=[.!?][”)]?\s(?![a-z])|[。！？])/;
+const abbreviation = /\b(?:[Aa]pprox|[Aa]vg|ca|cf|e\.g|[Ff]ig|i\.e|incl|[Mm]ax|[Mm]in|No|resp|vs)/;
+const sentenceEnd = new RegExp(`(?<=(?<!${abbreviation.source})[.!?][”)]?\\s(?![a-z])|[。！？])`);
+const emptyCallout =
+  /<div class="aside"[^>]*>\s*<p class="aside-title"(?:(?!<\/p>).)*<\/p>\s*<\/div>/gs;
 
 /** Takes a lesson's HTML. A sentence ends at a full stop outside of inline elements, or with its block. */
 export function withoutUnmeasuredSentences(html: string): string {
@@ -25,10 +28,15 @@ export function withoutUnmeasuredSentences(html: string): string {
       parts.push(...next);
     }
   }
+  const isCell = (at: number): boolean =>
+    /^<td\b/.test(parts[at - 1] ?? '') && parts[at + 1] === '</td>';
   return parts
-    .map((part) => (part.includes(missingValue) ? hiddenMarksOf(part) : part))
+    .map((part, at) =>
+      part.includes(missingValue) ? hiddenMarksOf(part) + (isCell(at) ? '–' : '') : part,
+    )
     .join('')
-    .replaceAll(/<(p|li)>\s*<\/\1>/g, '');
+    .replaceAll(/<(p|li)>\s*<\/\1>/g, '')
+    .replaceAll(emptyCallout, '');
 }
 
 /** The next recording follows the page's marks, so they stay without their words. */
