@@ -61,6 +61,9 @@ function messageOf(issue: Issue, schema: z.ZodType): string {
     Object.keys(input).length === 1
   )
     return colonAdvice;
+  // YAML has already changed a value such as 012345, so the message does not repeat it.
+  if (issue.expected === 'string' && ['number', 'boolean'].includes(typeof input))
+    return `expected a string, found a ${typeof input}. Put the value in quotes.`;
   const keys = issue.expected === 'object' ? knownKeys(schema, issue.path) : [];
   return `expected ${issue.expected}, found ${JSON.stringify(input)}${keys.length > 0 ? `. Its keys: ${keys.join(', ')}` : ''}`;
 }

@@ -1,5 +1,6 @@
 import { nearestName, unknownName } from '../../base/nearest-name.ts';
 import type { LabFile } from '../../course/model/lesson.ts';
+import { figureNames } from '../../figures/model/figures.ts';
 import { DrawingError, parseDrawing } from './drawings/parse-drawing.ts';
 
 export interface TextMistake {
@@ -127,6 +128,7 @@ function* problemsOf(
   for (const name of declared)
     if (!name.endsWith('?') && !given.has(name)) yield `<${component}> needs ${name}="…"`;
   if (component === 'Drawing') yield* drawingProblems(attributes);
+  if (component === 'LiveFigure') yield* ifUnknown('figure', given.get('of'), figureNames);
   if (component === 'Mark' && !markTargets.some((name) => given.has(name)))
     yield '<Mark> needs output="…", code="…", terminal="…" or pane="…"';
   if (component === 'Command') yield* commandProblems(given);

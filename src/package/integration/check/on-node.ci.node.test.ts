@@ -116,6 +116,13 @@ test.for([
     ['en.mdx:12', 'en.mdx:5', 'lab.yaml:2', 'lab.yaml:5'],
   ],
   [{ 'en.mdx': text.replace('id="second"', 'id="secnod"') }, ['en.mdx:10']],
+  [
+    {
+      'lab.yaml': lab.replace("match: 'yes'", 'match: 012345'),
+      'en.mdx': `${text}<LiveFigure of="lost-record" />`,
+    },
+    ['en.mdx:12', 'lab.yaml:5'],
+  ],
 ])('one run names all mistakes in the files, each once', async ([files, places]) => {
   const { output, canBuild } = await check(files);
   expect(output.match(/(?<=FAIL +)\S+:\d+/g).sort()).toEqual(places);

@@ -26,7 +26,9 @@ export function requireChromium(): { chromium: BrowserType; executablePath: stri
 
 export function requireLessons(words: readonly string[]): void {
   if (!existsSync('lessons'))
-    throw new StartError('This directory has no lessons/. `brokerlab new DIR` creates a course.');
+    throw new StartError(
+      'This directory has no lessons/. Run the command in your course’s root, or create a course with `brokerlab new DIR`.',
+    );
   refuseUnknownWords(words, resolve());
 }
 

@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -32,6 +32,13 @@ test('a missing finding and a doubtful file are named with their lines', async (
   appendFileSync(join(project, text), '\n<File path="/home/learner/ordres.txt" />\n');
   expect((await lessonWarnings(project, course)).at(-1)).toMatch(
     /en\.mdx:\d+: <File> opens .*ordres/,
+  );
+  const home = join(project, 'lessons/01-basics/01-first-topic/_files/all/home/learner');
+  mkdirSync(home, { recursive: true });
+  writeFileSync(join(home, 'team.properties'), 'acks=all\r\n');
+  appendFileSync(join(home, 'team.properties'), 'linger.ms=5\r\n', 'utf16le');
+  expect((await lessonWarnings(project, course)).at(-1)).toMatch(
+    /team.properties, line 2: .*UTF-16/,
   );
   const strict = vetChecks({ root: project, course: { ...course, failsOnCheckMistakes: true } });
   await expect(strict).rejects.toThrow('findings.too-many');

@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { decodeTextFile } from '../../../base/text-file.ts';
 import type { CourseConfig } from '../../../course/model/course-config.ts';
+import type { LessonFile } from '../../../course/model/lesson-files.ts';
 import { unknownNotation } from '../../../site/content/as-typed/as-typed.ts';
 import { foreignMedia } from '../../../site/content/foreign-media.ts';
 import type { LessonSource } from '../../../site/content/lesson-page.ts';
@@ -27,21 +29,32 @@ export async function lessonWarnings(
       warnings.push(`${path} is ${state}, so that page shows another language.`);
     }
     warnings.push(...textWarnings(source, isIsolated || course.isolatesOnAnyHost === true));
-    const { lab } = readLab(source);
-    if (lab.machines.length === 0) continue;
-    const toWarning = (problem: string) =>
-      `${problem}. So the page lacks examples. Run: npx brokerlab record ${id}`;
-    warnings.push(...(await recordingProblems(source)).map(toWarning));
-    const layers = Object.values(await readFiles(source, lab));
-    warnings.push(...doubtfulFiles(source, (path) => layers.some((files) => path in files)));
-    for (const path of lab.editorFiles.filter((each) => each.startsWith('/home/'))) {
-      if (layers.some((files) => path in files)) continue;
-      warnings.push(
-        `${directoryOf(root, id)}/_files/${lab.machines[0]}${path} is missing, but editorFiles names it.`,
-      );
-    }
+    warnings.push(...(await labWarnings(source)));
   }
   return warnings;
+}
+
+async function labWarnings(source: LessonSource): Promise<readonly string[]> {
+  const { root, id } = source;
+  const { lab } = readLab(source);
+  if (lab.machines.length === 0) return [];
+  const lacks = lab.measured ? 'examples, and the sentences that quote them' : 'examples';
+  const problems = await recordingProblems(source);
+  const layers = Object.values(await readFiles(source, lab));
+  const isProvided = (path: string): boolean => layers.some((files) => path in files);
+  return [
+    ...problems.map(
+      (problem) => `${problem}. So the page lacks ${lacks}. Run: npx brokerlab record ${id}`,
+    ),
+    ...doubtfulFiles(source, isProvided),
+    ...layers.flatMap(mixedEncodings).map((problem) => `${id}: ${problem}.`),
+    ...lab.editorFiles
+      .filter((path) => path.startsWith('/home/') && !isProvided(path))
+      .map(
+        (path) =>
+          `${directoryOf(root, id)}/_files/${lab.machines[0]}${path} is missing, but editorFiles names it.`,
+      ),
+  ];
 }
 
 function textWarnings({ root, id, texts }: LessonSource, isIsolated: boolean): readonly string[] {
@@ -52,6 +65,20 @@ function textWarnings({ root, id, texts }: LessonSource, isIsolated: boolean): r
     return [...unknownNotation(mdx, parse), ...blocked].map(
       (message) => `${directoryOf(root, id)}/${lang}.mdx:${message}`,
     );
+  });
+}
+
+/** Such a file reaches the learner as binary data, and no tool can read it. */
+function mixedEncodings(files: Readonly<Record<string, LessonFile>>): readonly string[] {
+  const textName = /\.(properties|conf|cfg|json|ya?ml|sh|txt|csv|java|m?[jt]s)$/;
+  return Object.entries(files).flatMap(([path, file]) => {
+    if (typeof file === 'string' || !textName.test(path)) return [];
+    try {
+      decodeTextFile(Buffer.from(file.base64, 'base64'), () => true);
+      return [];
+    } catch (error) {
+      return `${path}, ${(error as Error).message}`;
+    }
   });
 }
 
