@@ -39,6 +39,13 @@ export interface StreamFactory {
   table<K, V>(parts: KTableParts): KTable<K, V>;
 }
 
+interface Built {
+  readonly topology: TopologyBuilder;
+  readonly written: Set<GraphNode>;
+  /** How many of the topology's parts the first build has written. */
+  readonly partCount: number;
+}
+
 /**
  * Collects the operators of a program and builds a topology from them (Java's
  * InternalStreamsBuilder).
@@ -50,6 +57,7 @@ export class GraphBuilder {
   readonly #copartitionGroups: Set<string>[] = [];
   readonly #nodes = new Set<GraphNode>();
   #nextPriority = 0;
+  #built: Built | undefined;
 
   constructor(makeFactory: (builder: GraphBuilder) => StreamFactory) {
     this.make = makeFactory(this);
@@ -69,16 +77,19 @@ export class GraphBuilder {
     this.#copartitionGroups.push(new Set(sources));
   }
 
-  /** Throws TopologyException. */
+  /** As in Java, a build keeps what the program has added to the previous one. Throws TopologyException. */
   build(optimizations: ReadonlySet<Optimization>): TopologyBuilder {
-    const topology = new TopologyBuilder();
+    const last = this.#built;
+    const extended = last && last.partCount < countParts(last.topology) ? last : undefined;
+    const { topology = new TopologyBuilder(), written = new Set([this.#root]) } = extended ?? {};
     this.#mergeSources();
     const { names } = this;
     const nodes = [...this.#nodes];
     optimize({ nodes, names, copartitionGroups: this.#copartitionGroups }, optimizations);
     this.#findNullKeyFilters();
     topology.copartitionGroups = this.#copartitionGroups;
-    for (const node of this.#inOrder()) node.write(topology);
+    for (const node of this.#inOrder(written)) node.write(topology);
+    this.#built = extended ?? { topology, written, partCount: countParts(topology) };
     return topology;
   }
 
@@ -121,9 +132,8 @@ export class GraphBuilder {
     visit(this.#root);
   }
 
-  /** Returns the nodes by build priority. Each node comes after its parents. */
-  *#inOrder(): Iterable<GraphNode> {
-    const written = new Set<GraphNode>([this.#root]);
+  /** Returns the nodes that `written` lacks by build priority, and adds them. Each node comes after its parents. */
+  *#inOrder(written: Set<GraphNode>): Iterable<GraphNode> {
     const waiting = [...this.#root.children];
     while (waiting.length > 0) {
       waiting.sort((a, b) => a.buildPriority - b.buildPriority);
@@ -137,4 +147,12 @@ export class GraphBuilder {
       waiting.push(...node.children);
     }
   }
+}
+
+/** Counts the nodes, the stores and their connections. */
+function countParts({ nodes, stores }: TopologyBuilder): number {
+  return [...stores.values()].reduce(
+    (sum, { processors }) => sum + 1 + processors.size,
+    nodes.size,
+  );
 }
