@@ -37,7 +37,7 @@ export const paneEn = {
   readFrom: 'Brokers and partitions as reported by {machine}.',
   machines: 'Machines',
   notRunning: 'Kafka is not running',
-  running: 'Kafka {pid}',
+  running: 'Kafka, PID {pid}',
   kill: 'Kill',
   stop: 'Stop',
   start: 'Start',

@@ -36,7 +36,7 @@ export const paneZh: PaneTexts = {
   readFrom: 'broker 和分区的状态由 {machine} 报告。',
   machines: '机器',
   notRunning: 'Kafka 没有运行',
-  running: 'Kafka {pid}',
+  running: 'Kafka，PID {pid}',
   kill: '强杀',
   stop: '停止',
   start: '启动',

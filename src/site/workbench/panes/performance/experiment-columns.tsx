@@ -67,7 +67,9 @@ export function columnsOf(props: TableProps): readonly Column[] {
   const latency = (name: 'p50' | 'p99') => (row: Row) => {
     const ms = figuresOf(row.runs)[name];
     const isBound = name === 'p99' && shownRunOf(row).steady?.isP99AtMost;
-    return ms !== undefined && `${isBound ? '≤ ' : ''}${formatNumber(ms)}`;
+    if (ms !== undefined) return `${isBound ? '≤ ' : ''}${formatNumber(ms)}`;
+    // Beside rows that have a latency, an empty cell would look like a fault.
+    return rows.some(({ runs }) => figuresOf(runs)[name] !== undefined) && '–';
   };
   return [
     column('perf-megabytes', 'MB/s', ({ runs }) =>
