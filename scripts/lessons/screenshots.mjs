@@ -101,18 +101,18 @@ async function takeFigure() {
 }
 
 async function takeTour() {
-  const page = await startLab('09-tour/01-one-hour/', 1366, 860);
-  const panes = { start: 'cluster', lag: 'preview' };
+  const page = await startLab('09-tour/01-one-hour/', 1366, 1000);
   for (const step of ['configure', 'identity', 'start', 'test', 'steady', 'efak', 'count', 'lag']) {
     await page.evaluate(`location.hash = '${step}'; lab.solve('${step}')`);
     await page.evaluate(`lab.check('${step}')`);
-    if (step === 'lag') {
-      await page.evaluate("lab.openPage('http://worker1:8048/cluster1')");
-      await pause(commandMs);
-      await logIn(page.frameLocator('[data-pane="preview"] iframe'));
-    }
-    if (step in panes) await savePane(page, panes[step], panes[step]);
   }
+  await page.evaluate("lab.openPage('http://worker1:8048/cluster1')");
+  await pause(commandMs);
+  await logIn(page.frameLocator('[data-pane="preview"] iframe'));
+  await savePane(page, 'preview', 'preview');
+  await page.evaluate("location.hash = 'kill'; lab.exec('lab kill worker3')");
+  await pause(3 * commandMs);
+  await savePane(page, 'cluster', 'cluster');
   await page.close();
 }
 
