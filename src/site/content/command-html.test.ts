@@ -27,6 +27,11 @@ test('an option stays with its value', () => {
   ]);
 });
 
+test('the lines of a here-document are not coloured as programs', () => {
+  const html = commandHtml("cat > a <<'END'\nacks=all\nEND\ngrep a <<<b\nwc a");
+  expect(html.match(/<b>.*?<\/b>/g).map(withoutTags)).toEqual(['cat', 'grep', 'wc']);
+});
+
 test.for([
   ['--from-beginning', ['--from-beginning']],
   ['voters=1@worker1:9093,2@worker2:9093', ['voters=', '1@worker1:9093,', '2@worker2:9093']],

@@ -3,23 +3,29 @@ import { lengthMax, wordsHtml } from './unbroken-words.ts';
 /** A word of the shell, which may contain quoted spaces, with the spaces before it. */
 const shellWord = /\s*(?:'[^']*'|"(?:\\.|[^"\\])*"|\S)+/g;
 const operator = /^\s*(\||\|\||&&|.*;)$/;
+const hereDocument = /(?<!<)<<-?\s*['"]?([A-Za-z_]\w*)/;
 
 /** Returns a command as HTML, with the programs' names in colour. It wraps between its options. */
 export function commandHtml(command: string): string {
-  return command
-    .split(/(?<=\n)/)
-    .map((line) => `<span class="line">${lineHtml(line)}</span>`)
-    .join('');
+  let delimiter: string | undefined;
+  let html = '';
+  for (const line of command.split(/(?<=\n)/)) {
+    html += `<span class="line">${lineHtml(line, delimiter !== undefined)}</span>`;
+    if (delimiter === undefined) delimiter = hereDocument.exec(line)?.[1];
+    else if (line.trim() === delimiter) delimiter = undefined;
+  }
+  return html;
 }
 
-function lineHtml(line: string): string {
+/** `isData` is true inside a here-document, where no word is a program. */
+function lineHtml(line: string, isData: boolean): string {
   const words = line.match(shellWord) ?? [];
   const groups: { space: string; html: string }[] = [];
   for (const [at, spaced] of words.entries()) {
     const word = spaced.trimStart();
     const space = spaced.slice(0, -word.length);
     const before = words[at - 1]?.trimStart();
-    const isProgram = before === undefined ? space === '' : operator.test(before);
+    const isProgram = !isData && (before === undefined ? space === '' : operator.test(before));
     const html = isProgram && !word.startsWith('-') ? `<b>${wordsHtml(word)}</b>` : wordsHtml(word);
     const isValue = before?.startsWith('-') && /^([^-]|-\d)/.test(word) && !isProgram;
     const group = groups.at(-1);
