@@ -88,6 +88,20 @@ test('a request beyond queued.max.requests waits outside the queue', async () =>
   expect(await metric('requestqueuetimems.*0.50.*Produce')).toBeCloseTo(10, -1);
 });
 
+test.each(['num.io.threads', 'num.replica.fetchers'])(
+  'a distant broker can double %s twice in a row',
+  async (name) => {
+    const { cluster, set } = await openCluster({
+      nodes: 2,
+      roles: { 2: 'broker' },
+      nodeProperties: { 2: { [name]: '1' } },
+    });
+    cluster.network.delay('worker1', 'worker2', 50);
+    for (const count of [2, 4, 8]) await set(name, count, '2');
+    await expect(set(name, 17, '2')).rejects.toThrow('double the current value 8');
+  },
+);
+
 test('a thread count may double the value in that broker’s own file', async () => {
   const { set } = await openCluster({
     nodes: 2,

@@ -3,6 +3,7 @@ import {
   alterConfigsRequest,
   alterConfigsResponse,
 } from '../../protocol/schemas/33-alter-configs.ts';
+import { awaitResize } from '../config/await-resize.ts';
 import { ownConfigProblem } from '../config/dynamic-config-check.ts';
 import { route } from '../network/route.ts';
 
@@ -30,6 +31,7 @@ export const alterConfigsRoute = route({
     });
     if (resources.length === 0) return { responses: refused };
     const response = await node.controller.alterConfigs({ ...request, resources }, context);
+    await awaitResize(context, request, response.responses);
     await node.caughtUp();
     await node.protections?.applied();
     return { ...response, responses: [...response.responses, ...refused] };

@@ -6,6 +6,7 @@ import {
   incrementalAlterConfigsRequest,
   incrementalAlterConfigsResponse,
 } from '../../protocol/schemas/44-incremental-alter-configs.ts';
+import { awaitResize } from '../config/await-resize.ts';
 import { ownConfigProblem } from '../config/dynamic-config-check.ts';
 import type { NodeRequestContext } from '../network/request-context.ts';
 import { route } from '../network/route.ts';
@@ -52,6 +53,7 @@ async function handleIncrementalAlterConfigs(
     { ...request, resources },
     context,
   );
+  await awaitResize(context, request, response.responses);
   await node.caughtUp();
   await node.protections?.applied();
   return { ...response, responses: [...response.responses, ...refused] };

@@ -11,7 +11,7 @@ import {
 } from './listener-configs.ts';
 
 /** Thread pools that can at most double or halve their size in one change (`DynamicThreadPool`). */
-const threadPools: ReadonlySet<string> = new Set([
+export const threadPools: ReadonlySet<string> = new Set([
   'background.threads',
   'num.io.threads',
   'num.network.threads',
