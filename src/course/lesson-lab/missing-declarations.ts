@@ -55,8 +55,14 @@ export function undeclaredDamage(lesson: Lesson, solved: SolvedStep): readonly D
   return [...new Set(found)].filter((damage) => !damages.includes(damage));
 }
 
-export function* missingTopics(lesson: Lesson, seen: readonly Inventory[]): Generator<Mistake> {
-  const missing = namedTopics(lesson, seen).filter((name) => !lesson.lab.topics?.includes(name));
+export function* missingTopics(
+  lesson: Lesson,
+  seen: readonly Inventory[],
+  ignored: ReadonlySet<string>,
+): Generator<Mistake> {
+  const missing = namedTopics(lesson, seen).filter(
+    (name) => !lesson.lab.topics?.includes(name) && !ignored.has(name),
+  );
   if (missing.length > 0)
     yield {
       path: ['topics'],

@@ -1,3 +1,4 @@
+import type { Inventory } from '../../../course/lesson-lab/inventory.ts';
 import {
   missingDeclarations,
   missingTopics,
@@ -26,8 +27,15 @@ export async function* proveDeclared(
   const atStart = await observe();
   const seen = [atStart.inventory];
   const missing: Mistake[] = [];
+  /** What a wrong way does to topics, and what the step's `undo` then removes, is not the solution's doing. */
+  let beforeWrongWays: Inventory | undefined;
+  const strayTopics = new Set<string>();
   const solve: ProofOptions['solve'] = async (id) => {
-    const before = await observe();
+    const { files, inventory } = await observe();
+    const { topics } = beforeWrongWays ?? inventory;
+    for (const name of Object.keys(inventory.topics ?? {}))
+      if (topics && !Object.hasOwn(topics, name)) strayTopics.add(name);
+    const before = { files, inventory: { ...inventory, topics } };
     const result = await applySolution(lab, id);
     if (!result.passed) return result;
     let after = before;
@@ -41,13 +49,16 @@ export async function* proveDeclared(
     return result;
   };
   const ways = hasWays ? lesson.written.lab : undefined;
-  for (const { id, solution } of lesson.data.lab.steps)
+  for (const { id, solution } of lesson.data.lab.steps) {
+    beforeWrongWays = ways?.steps[id]?.ways?.wrong.length ? (await observe()).inventory : undefined;
     yield* proveStep(
       lab,
       { id, ...(solution.length === 0 && { hasSolution: false }) },
       { solve, ways },
     );
-  for (const { path, message } of [...missing, ...missingTopics(declared, seen)])
+  }
+  missing.push(...missingTopics(declared, seen, strayTopics));
+  for (const { path, message } of missing)
     yield { name: String(path.at(-1)), problem: message, path, isDeclaration: true };
 }
 
