@@ -56,7 +56,7 @@ steps:
       - printf 'green\nyellow\nblack\nwhite\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic colours
   task:
     show: [editor, program]
-    results: [~/counter/Again.ts, ~/counter/again.txt, ~/counter/Again.java]
+    results: [~/counter/Again.ts, ~/counter/again.txt, ~/counter/Again.java, ~/counter/output.txt]
     checks:
       again:
         contents: {topic: recounted, match: '^red\t\d+'}
