@@ -27,7 +27,7 @@ export async function* proveDeclared(
   const atStart = await observe();
   const seen = [atStart.inventory];
   const missing: Mistake[] = [];
-  /** What a wrong way does to topics, and what the step's `undo` then removes, is not the solution's doing. */
+  /** A wrong way can create a topic, which the step's `undo` then deletes. Neither change counts for the solution. */
   let beforeWrongWays: Inventory | undefined;
   const strayTopics = new Set<string>();
   const solve: ProofOptions['solve'] = async (id) => {

@@ -3,7 +3,7 @@ import { placeOf } from '../../../course/model/machine-files.ts';
 import type { SavedFiles } from '../../../course/model/progress.ts';
 import { type FileList, listOf } from '../../work/file-list.ts';
 
-/** Returns the files to list for a person. The lab's record of code languages travels with them, but nobody wrote it. */
+/** Returns the files to show to learners and instructors. Omits `.step-languages.json`, which the lab generates. */
 export function shownFiles(files: SavedFiles): FileList {
   return Object.fromEntries(
     Object.entries(listOf(files)).filter(([key]) => placeOf(key).path !== languagesPath),
