@@ -39,13 +39,6 @@ export interface StreamFactory {
   table<K, V>(parts: KTableParts): KTable<K, V>;
 }
 
-interface Built {
-  readonly topology: TopologyBuilder;
-  readonly written: Set<GraphNode>;
-  /** How many of the topology's parts the first build has written. */
-  readonly partCount: number;
-}
-
 /**
  * Collects the operators of a program and builds a topology from them (Java's
  * InternalStreamsBuilder).
@@ -57,7 +50,6 @@ export class GraphBuilder {
   readonly #copartitionGroups: Set<string>[] = [];
   readonly #nodes = new Set<GraphNode>();
   #nextPriority = 0;
-  #built: Built | undefined;
 
   constructor(makeFactory: (builder: GraphBuilder) => StreamFactory) {
     this.make = makeFactory(this);
@@ -77,19 +69,16 @@ export class GraphBuilder {
     this.#copartitionGroups.push(new Set(sources));
   }
 
-  /** As in Java, a build keeps what the program has added to the previous one. Throws TopologyException. */
+  /** Throws TopologyException. */
   build(optimizations: ReadonlySet<Optimization>): TopologyBuilder {
-    const last = this.#built;
-    const extended = last && last.partCount < countParts(last.topology) ? last : undefined;
-    const { topology = new TopologyBuilder(), written = new Set([this.#root]) } = extended ?? {};
+    const topology = new TopologyBuilder();
     this.#mergeSources();
     const { names } = this;
     const nodes = [...this.#nodes];
     optimize({ nodes, names, copartitionGroups: this.#copartitionGroups }, optimizations);
     this.#findNullKeyFilters();
     topology.copartitionGroups = this.#copartitionGroups;
-    for (const node of this.#inOrder(written)) node.write(topology);
-    this.#built = extended ?? { topology, written, partCount: countParts(topology) };
+    for (const node of this.#inOrder()) node.write(topology);
     return topology;
   }
 
@@ -132,8 +121,9 @@ export class GraphBuilder {
     visit(this.#root);
   }
 
-  /** Returns the nodes that `written` lacks by build priority, and adds them. Each node comes after its parents. */
-  *#inOrder(written: Set<GraphNode>): Iterable<GraphNode> {
+  /** Returns the nodes by build priority. Each node comes after its parents. */
+  *#inOrder(): Iterable<GraphNode> {
+    const written = new Set<GraphNode>([this.#root]);
     const waiting = [...this.#root.children];
     while (waiting.length > 0) {
       waiting.sort((a, b) => a.buildPriority - b.buildPriority);
@@ -147,12 +137,4 @@ export class GraphBuilder {
       waiting.push(...node.children);
     }
   }
-}
-
-/** Counts the nodes, the stores and their connections. */
-function countParts({ nodes, stores }: TopologyBuilder): number {
-  return [...stores.values()].reduce(
-    (sum, { processors }) => sum + 1 + processors.size,
-    nodes.size,
-  );
 }
