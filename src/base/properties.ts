@@ -57,7 +57,7 @@ function problemIn(line: string): string | undefined {
   if (/^(\u3000+[\w.-]+|[\w.-]+\u3000)\s*=/.test(line))
     return 'the key has a full-width space. Remove it';
   // Some editors save the zero bytes of such a line as spaces.
-  if (/^([\w.-] ){4,} *[=:] /.test(line))
+  if (/^([\w.-] ){4,}( *[=:] | {2}\S \S)/.test(line))
     return 'a space follows each letter, as in UTF-16 from >> in PowerShell. Type the line again';
   // Each further line of a private key would be logged as an unknown setting.
   if (/-BEGIN [A-Z ]+-(?!.*-END )/.test(line))

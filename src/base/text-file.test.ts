@@ -53,7 +53,7 @@ test('the message covers the zero byte after the last line break', () => {
   expect(() => readProperties(bytes)).toThrow('Delete lines 2 to 3');
 });
 
-test.each([added, 'acks=all', 'ssl.client.auth = required\r\n'])(
+test.each([added, 'acks=all', 'acks all', 'ssl.client.auth = required\r\n'])(
   'an appended %j is still refused after an editor has replaced its zero bytes with spaces',
   (line) => {
     const spaced = wide(line).map((byte) => byte || 0x20);
