@@ -100,8 +100,12 @@ steps:
           changes:
             - replace: "  'statestore.cache.max.bytes': 0,\n"
               with: ''
+            - replace: "  'commit.interval.ms': 500,\n"
+              with: ''
           java:
             - replace: "    props.put(\"statestore.cache.max.bytes\", 0);\n"
+              with: ''
+            - replace: "    props.put(\"commit.interval.ms\", 500);\n"
               with: ''
     solution:
       - byHand: edit
@@ -135,6 +139,7 @@ steps:
               with: |-
                 'default.value.serde': Serdes.String(),
                   'statestore.cache.max.bytes': 0,
+                  'commit.interval.ms': 500,
           java:
             - replace: .to("outputTopic", Produced.with(Serdes.String(), Serdes.Long()));
               with: |-
@@ -143,6 +148,7 @@ steps:
             - replace: return props;
               with: |-
                 props.put("statestore.cache.max.bytes", 0);
+                    props.put("commit.interval.ms", 500);
                     return props;
     solution:
       - kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic countsAsText

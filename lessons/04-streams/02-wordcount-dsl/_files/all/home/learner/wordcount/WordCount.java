@@ -34,6 +34,7 @@ public class WordCount {
     props.put("default.key.serde", Serdes.StringSerde.class);
     props.put("default.value.serde", Serdes.StringSerde.class);
     props.put("statestore.cache.max.bytes", 0);
+    props.put("commit.interval.ms", 500);
     return props;
   }
 }

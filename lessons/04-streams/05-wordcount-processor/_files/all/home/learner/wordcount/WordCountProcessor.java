@@ -58,6 +58,8 @@ public class WordCountProcessor {
     // After a crash or a reload, Kafka waits this long for the old program.
     props.put("consumer.session.timeout.ms", 6000);
     props.put("consumer.heartbeat.interval.ms", 1000);
+    // A crash repeats the records since the last commit. Default: 30 seconds.
+    props.put("commit.interval.ms", 500);
     props.put("default.key.serde", Serdes.StringSerde.class);
     props.put("default.value.serde", Serdes.StringSerde.class);
     return props;
