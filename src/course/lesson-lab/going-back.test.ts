@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { versionsMax } from './file-history.ts';
 import { bytesOf, textOf } from './lesson-texts.ts';
 import { cluster, home, programs, results, solvedLine, toyLesson } from './testing/toy-lesson.ts';
@@ -192,6 +192,23 @@ test('a step that passes after an attempt at the next one gets no checkpoint, so
     '',
     expect.stringContaining('done split, mine'),
   ]);
+});
+
+test.for([
+  ['has the commit that follows the results', false, 'committed'],
+  ['stays as it is once the learner has acted', true, 'uncommitted'],
+])('a checkpoint with a running application %s', async ([, hasActed, restored]) => {
+  const tab = await after([]);
+  const application = `${cluster}/application`;
+  tab.write(application, 'uncommitted');
+  await tab.doByHand('configure');
+  tab.write(application, 'committed');
+  if (hasActed) tab.lab.onAction('split');
+  await vi.waitFor(() => expect(tab.sleepers).toHaveLength(2));
+  for (const wake of tab.sleepers.splice(0)) wake();
+  await vi.waitFor(() => expect(tab.sleepers).toHaveLength(hasActed ? 0 : 1));
+  await tab.startFrom('split');
+  expect(tab.read(application)).toBe(restored);
 });
 
 test('a lab has a language once it has work in one, and Undo restores it', async () => {

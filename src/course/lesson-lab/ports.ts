@@ -55,6 +55,8 @@ export interface Machines {
   /** Returns the pids of Kafka's tools that need a broker. */
   clients(): Promise<readonly number[]>;
   isMeasuring(): Promise<boolean>;
+  /** Whether a program runs that may commit its offsets a while after it has written its results. */
+  commitsLater(): Promise<boolean>;
   /** Restarts the programs that were started with these versions, which their files no longer have. */
   rerun(earlier: readonly Version[]): Promise<void>;
 }

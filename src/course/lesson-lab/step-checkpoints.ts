@@ -17,6 +17,8 @@ export interface StartedCommand {
 const pollMs = 250;
 /** A cluster that takes longer has lost a broker, and the learner is about to move on. */
 const inventoryMsMax = 1_000;
+/** The lessons' programs commit within about a second, and MirrorMaker within five. */
+const commitWaitsMs = [1_500, 5_000];
 
 /**
  * Decides when a step gets its checkpoint: when it passes, after any measurement, and before the learner acts again. A
@@ -92,6 +94,18 @@ export class StepCheckpoints {
     const signal = this.#nextMoment();
     // Without its checkpoint, a step is reached from an earlier one.
     await this.#attempt(step, signal).catch(() => undefined);
+    void this.#renewAfterCommits(step, signal).catch(() => undefined);
+  }
+
+  /** A step passes on a program's results. From a checkpoint before its commit, the program would write them twice. */
+  async #renewAfterCommits(step: string | undefined, signal: AbortSignal): Promise<void> {
+    const { machines, sleep } = this.#lab.ports;
+    if (!(await machines.commitsLater())) return;
+    for (const waitMs of commitWaitsMs) {
+      await sleep(waitMs);
+      if (signal.aborted || this.#isPast(step)) return;
+      await this.#attempt(step, signal);
+    }
   }
 
   async #attempt(step: string | undefined, signal: AbortSignal): Promise<void> {

@@ -64,6 +64,8 @@ export class ToyTab {
   readonly shownInEditor: string[] = [];
   /** Called before and after each call to a port. The page dies there if it never resolves. */
   onAwait = (): Promise<void> | undefined => undefined;
+  /** Time stands still, unless a test wakes these. */
+  readonly sleepers: (() => void)[] = [];
   onKept = (_checkpointId: string): void => {};
   #machines!: Awaited<ReturnType<MemoryBrowser['open']>>;
   #startedWith: Texts = {};
@@ -94,8 +96,7 @@ export class ToyTab {
       versions: this.#gated(this.#versionsPort()),
       learner: this.#learnerPort(),
       nowMs: () => ++learner.nowMs,
-      // Nothing here is ever late.
-      sleep: () => new Promise(() => {}),
+      sleep: () => new Promise((wake) => this.sleepers.push(wake)),
     });
   }
 
@@ -256,6 +257,7 @@ export class ToyTab {
       },
       clients: async () => [],
       isMeasuring: async () => false,
+      commitsLater: async () => this.read(`${cluster}/application`) !== '',
       rerun: async () => {},
     };
   }

@@ -17,7 +17,7 @@ import { ownServers } from '../own-servers.ts';
 import { topicsFilledBy } from '../saving/test-topics.ts';
 import { Executor } from './executor.ts';
 import type { StepsContext, StepsLab } from './steps-lab.ts';
-import { clientsOn, takeInventory } from './take-inventory.ts';
+import { clientsOn, commitsLater, takeInventory } from './take-inventory.ts';
 
 /** How long an action waits for its condition. */
 const conditionMsMax = 90_000;
@@ -45,6 +45,7 @@ export class LabSteps {
       inspect: (patienceMs) => this.#inspect(patienceMs),
       clients: () => clientsOn(lab.sandbox),
       isMeasuring: () => isMeasuring(lab.sandbox),
+      commitsLater: () => commitsLater(lab.sandbox),
     };
   }
 

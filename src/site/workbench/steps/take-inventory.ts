@@ -58,13 +58,20 @@ async function readTopics(kafka: Kafka): Promise<Inventory['topics']> {
 
 /** Returns the pids of Kafka's tools that need a broker. */
 export async function clientsOn(sandbox: Sandbox): Promise<readonly number[]> {
+  return await pidsOf(sandbox, /^kafka-(?!server-|storage|dump-log|metadata-shell)/);
+}
+
+/** Connect commits on a timer, and so do the lessons' programs. Those in Java also run as `node`. */
+export async function commitsLater(sandbox: Sandbox): Promise<boolean> {
+  return (await pidsOf(sandbox, /^(node$|connect-)/)).length > 0;
+}
+
+async function pidsOf(sandbox: Sandbox, programs: RegExp): Promise<readonly number[]> {
   const processes = await Promise.all(
     sandbox.machines.map((machine) => sandbox.processes(machine)),
   );
   return processes
     .flat()
-    .filter(({ program = '' }) =>
-      /^kafka-(?!server-|storage|dump-log|metadata-shell)/.test(program),
-    )
+    .filter(({ program = '' }) => programs.test(program))
     .map(({ pid }) => pid);
 }

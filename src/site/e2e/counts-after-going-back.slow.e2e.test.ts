@@ -1,0 +1,46 @@
+import { afterAll, expect, test } from 'vitest';
+import { openSite } from '../../testing/browser/open-site.ts';
+import { startFrom } from '../../testing/browser/wreck-step.ts';
+
+const site = await openSite();
+afterAll(() => site.close());
+
+const server = '--bootstrap-server worker1:9092';
+const produce = `kafka-console-producer.sh ${server} --topic inputTopic`;
+const readCounts = `for p in 0 1 2; do kafka-console-consumer.sh ${server} --topic outputTopic --partition $p --offset 0 --timeout-ms 1000 --property print.key=true --value-deserializer org.apache.kafka.common.serialization.LongDeserializer; done`;
+const prepareTour = `for t in inputTopic outputTopic; do kafka-topics.sh ${server} --create --topic $t --partitions 3 --replication-factor 3; done
+seq 20 | sed 's/$/:early/' | ${produce} --property parse.key=true --property key.separator=:`;
+
+test.for([
+  ['04-streams/02-wordcount-dsl', 'run', 'empty-word', 'WordCount.ts', 'true'],
+  ['04-streams/04-wordcount-processor', 'run', 'clock', 'WordCountProcessor.ts', 'true'],
+  ['09-tour/01-one-hour', 'count', 'edit', 'WordCount.ts', prepareTour],
+])('going back repeats no count in %s', async ([lesson, step, next, program, prepare]) => {
+  const { page } = await site.open(`/en/${lesson}/#${step}`);
+  const exec = async (line) => (await page.evaluate((each) => lab.exec(each), line)).stdout;
+  const newestCheckpoint = () =>
+    page.evaluate(`lab.constructor.appOf(lab).then((app) => app.checkpoints.list())
+      .then((all) => all.find(({ step }) => step === '${step}')?.id)`);
+  await page.evaluate((id) => lab.start().then(() => lab.catchUp(id)), step);
+  await exec(prepare);
+  await page.evaluate(
+    `lab.perform('${step}', [{ restart: 'node ~/wordcount/${program}', terminal: 'program' }])`,
+  );
+  await expect
+    .poll(() => exec(`kafka-consumer-groups.sh ${server} --describe --all-groups --state`))
+    .toContain('Stable');
+
+  await exec(`echo to be or not to be | ${produce}`);
+  await expect
+    .poll(() => page.evaluate((id) => lab.check(id), step), { interval: 10 })
+    .toMatchObject({ passed: true });
+  await expect.poll(newestCheckpoint).not.toBe(await newestCheckpoint());
+
+  await page.evaluate(`location.hash = '${next}'`);
+  await startFrom(page, next);
+  await expect
+    .poll(() => exec(`echo after | ${produce}; ${readCounts}`), { timeout: 60_000 })
+    .toContain('after\t');
+  expect(new Set((await exec(readCounts)).match(/^not\t\d+/gm))).toEqual(new Set(['not\t1']));
+  await page.close();
+});
