@@ -1,6 +1,6 @@
 import { TopologyException } from '../records/exceptions.ts';
 import type { Serde } from '../records/serde.ts';
-import { TopologyBuilder } from '../topology/topology-builder.ts';
+import type { TopologyBuilder } from '../topology/topology-builder.ts';
 import type { KStream, KTable } from './api.ts';
 import { GraphNode } from './graph-node.ts';
 import { NameProvider } from './name-provider.ts';
@@ -49,6 +49,7 @@ export class GraphBuilder {
   readonly #root = new GraphNode('root', () => {});
   readonly #copartitionGroups: Set<string>[] = [];
   readonly #nodes = new Set<GraphNode>();
+  readonly #written = new WeakMap<TopologyBuilder, Set<GraphNode>>();
   #nextPriority = 0;
 
   constructor(makeFactory: (builder: GraphBuilder) => StreamFactory) {
@@ -69,17 +70,17 @@ export class GraphBuilder {
     this.#copartitionGroups.push(new Set(sources));
   }
 
-  /** Throws TopologyException. */
-  build(optimizations: ReadonlySet<Optimization>): TopologyBuilder {
-    const topology = new TopologyBuilder();
+  /** Writes the nodes that `topology` lacks into it. Throws TopologyException. */
+  build(topology: TopologyBuilder, optimizations: ReadonlySet<Optimization>): void {
+    const written = this.#written.get(topology) ?? new Set([this.#root]);
+    this.#written.set(topology, written);
     this.#mergeSources();
     const { names } = this;
     const nodes = [...this.#nodes];
     optimize({ nodes, names, copartitionGroups: this.#copartitionGroups }, optimizations);
     this.#findNullKeyFilters();
     topology.copartitionGroups = this.#copartitionGroups;
-    for (const node of this.#inOrder()) node.write(topology);
-    return topology;
+    for (const node of this.#inOrder(written)) node.write(topology);
   }
 
   /** Merges sources that read the same topics. */
@@ -121,9 +122,8 @@ export class GraphBuilder {
     visit(this.#root);
   }
 
-  /** Returns the nodes by build priority. Each node comes after its parents. */
-  *#inOrder(): Iterable<GraphNode> {
-    const written = new Set<GraphNode>([this.#root]);
+  /** Returns the nodes that `written` lacks by build priority, and adds them. Each node comes after its parents. */
+  *#inOrder(written: Set<GraphNode>): Iterable<GraphNode> {
     const waiting = [...this.#root.children];
     while (waiting.length > 0) {
       waiting.sort((a, b) => a.buildPriority - b.buildPriority);

@@ -11,6 +11,7 @@ import {
   SessionWindows,
   Stores,
   StreamJoined,
+  StreamsBuilder,
   TestRecord,
   TimeWindows,
   Topology,
@@ -164,4 +165,21 @@ test('an unknown setting warns with the nearest name', async () => {
     'producer.linger.ms',
     undefined,
   ]);
+});
+
+test('a second build keeps what was added by hand only with reusesTopology', () => {
+  const buildTwice = (options?) => {
+    const builder = new StreamsBuilder(options);
+    const stream = builder.stream('in', Consumed.as('source'));
+    const first = builder.build().addSink('by-hand', 'copy', 'source');
+    stream.to('out');
+    return [first, builder.build()];
+  };
+  const [first, second] = buildTwice({ reusesTopology: true });
+  expect(second).toBe(first);
+  expect(String(second.describe())).toMatch(/topic: out.*topic: copy|topic: copy.*topic: out/s);
+
+  const [old, fresh] = buildTwice();
+  expect(String(old.describe())).not.toContain('topic: out');
+  expect(String(fresh.addSink('by-hand', 'other', 'source').describe())).not.toContain('copy');
 });

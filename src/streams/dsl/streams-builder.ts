@@ -33,6 +33,15 @@ export class StreamsBuilder {
     table: <K, V>(parts: KTableParts): KTable<K, V> =>
       new KTableImpl<K, V>(builder, parts) as KTable<K, V>,
   }));
+  readonly #topology: Topology | undefined;
+
+  /**
+   * With `reusesTopology`, each `build()` extends and returns the same topology, as in Java. What
+   * the program has added to it then stays. Otherwise each returns a new one.
+   */
+  constructor(options?: { readonly reusesTopology?: boolean }) {
+    this.#topology = options?.reusesTopology ? new Topology() : undefined;
+  }
 
   /** Reads one topic, several topics, or all topics whose name matches a pattern. */
   stream<K = unknown, V = unknown>(
@@ -106,6 +115,8 @@ export class StreamsBuilder {
    */
   build(properties: { readonly [name: string]: unknown } = {}): Topology {
     const optimizations = readOptimizations(properties['topology.optimization']);
-    return new Topology(this.#builder.build(optimizations));
+    const topology = this.#topology ?? new Topology();
+    this.#builder.build(Topology.builderOf(topology), optimizations);
+    return topology;
   }
 }
