@@ -99,7 +99,7 @@ Bytes → Uint8Array
 ${serdeClasses.join('')}
 
 StreamsBuilder
-  new()
+  new() → $0:newBuilder
   KStream<K, V> stream(String, [Consumed<K, V>])
   KStream<K, V> stream(Collection<String>, [Consumed<K, V>]) → $0.stream([...$1], $*) as $type
   KTable<K, V> table(String, [Materialized<K, V, ?>])
@@ -107,6 +107,7 @@ StreamsBuilder
   GlobalKTable<K, V> globalTable(String, [Materialized<K, V, ?>])
   GlobalKTable<K, V> globalTable(String, Consumed<K, V>, [Materialized<K, V, ?>])
   this addStateStore(StoreBuilder<?>)
+  this addGlobalStore(StoreBuilder<?>, String, Consumed<K, V>, ProcessorSupplier<K, V, Void, Void>) → $0.addGlobalStore($1, $2, $3, ($4) as never)
   Topology build([Properties])
 KStream<K, V>
   this filter|filterNot(Fn<K, V, boolean>, [Named])
@@ -267,6 +268,7 @@ Topology
   deprecated this addProcessor(String, OldProcessorSupplier<?, ?>, String...) → $0.addProcessor($1, Java.oldProcessors($2), $*)
   this addProcessor(String, ProcessorSupplier<?, ?, ?, ?>, String...)
   this addStateStore(StoreBuilder<?>, [String...])
+  this addGlobalStore(StoreBuilder<?>, String, Deserializer<K>, Deserializer<V>, String, String, ProcessorSupplier<K, V, Void, Void>) → $0.addGlobalStore($1, $2, $3, $4, $5, $6, ($7) as never)
   this connectProcessorAndStateStores(String, String...)
   this addSink(String, String, String...)
   this addSink(String, String, Serializer<?>, Serializer<?>, String...)

@@ -204,6 +204,30 @@ export const additions: Parts = {
     'KStream<Void, String> lines = builder.stream("lines"); lines.mapValues(new Upper()).to("out");',
     'static class Upper implements ValueMapper<String, String> { public String apply(String v) { return v.toUpperCase(); } }',
   ],
+  SecondBuild: [
+    `KStream<String, String> marked = in.mapValues(v -> v + "!", Named.as("mark"));
+    builder.build().addSink("by-hand", "copy", "mark");
+    marked.filter((k, v) -> v.length() > 2).to("out");`,
+  ],
+  GlobalStores: [
+    `builder.addGlobalStore(store("first"), "in-first", Consumed.with(Serdes.String(), Serdes.String()), () -> new Remember("first"));
+    in.process(() -> new Look()).to("out");
+    builder.build().addGlobalStore(store("second"), "source", new StringDeserializer(), new StringDeserializer(), "in-second", "fill", () -> new Remember("second"));`,
+    `static StoreBuilder<KeyValueStore<String, String>> store(String name) {
+    return Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(name), Serdes.String(), Serdes.String()).withLoggingDisabled();
+  }
+  static class Remember implements Processor<String, String, Void, Void> {
+    final String name; KeyValueStore<String, String> store;
+    Remember(String name) { this.name = name; }
+    public void init(ProcessorContext<Void, Void> context) { store = context.getStateStore(name); }
+    public void process(Record<String, String> record) { if (record.key() != null) store.put(record.key(), record.value()); }
+  }
+  static class Look implements Processor<String, String, String, String> {
+    ProcessorContext<String, String> context; KeyValueStore<String, String> first, second;
+    public void init(ProcessorContext<String, String> context) { this.context = context; first = context.getStateStore("first"); second = context.getStateStore("second"); }
+    public void process(Record<String, String> record) { context.forward(record.withValue(first.get("ann1") + "|" + second.get("bob1"))); }
+  }`,
+  ],
   Filters: [
     `int least = 1;
     int most = 9;
