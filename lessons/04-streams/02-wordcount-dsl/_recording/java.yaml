@@ -1,12 +1,12 @@
 # The results of a real run. Do not edit them: record the lesson again.
-checksum: 50bff69ea3cd
+checksum: 261f3eb4bfb2
 format: 2
 inputs:
   setup: 82dc73809039
   steps:
     - id: topics
       actions: 9a46b4acca9e
-      files: 20574c66df50
+      files: bb8dff76cd53
     - id: run
       actions: c31f27858b07
       files: 4f53cda18c2b
@@ -17,10 +17,10 @@ inputs:
       actions: e3a47a22e238
       files: 4f53cda18c2b
     - id: patience
-      actions: 5106d28a5804
+      actions: 4a6d90bd008a
       files: 4f53cda18c2b
     - id: serde
-      actions: 80246493416f
+      actions: 9f18c597d375
       files: 4f53cda18c2b
     - id: strange
       actions: 93ff54509ee5
@@ -78,6 +78,7 @@ steps:
               props.put("default.key.serde", Serdes.StringSerde.class);
               props.put("default.value.serde", Serdes.StringSerde.class);
               props.put("statestore.cache.max.bytes", 0);
+              props.put("commit.interval.ms", 500);
               return props;
             }
           }
@@ -104,7 +105,7 @@ steps:
           kind: topology
           observations:
             - applicationId: streams-wordcount
-              startedAtMs: 1798994857063
+              startedAtMs: 1799065679697
               state: RUNNING
               isPaused: false
               waitingRecords: 0
@@ -352,6 +353,7 @@ steps:
               props.put("default.key.serde", Serdes.StringSerde.class);
               props.put("default.value.serde", Serdes.StringSerde.class);
               props.put("statestore.cache.max.bytes", 0);
+              props.put("commit.interval.ms", 500);
               return props;
             }
           }
@@ -388,7 +390,7 @@ steps:
     - runs:
         - command: java wordcount/WordCount.java
           terminal: worker1-2
-          output: "[2027-01-03 16:48:03,747] WARN The topology has changed, and its new stores start empty. To process all input again, run kafka-streams-application-reset.sh. To keep state, use Materialized.as and Grouped.as. Now unused: streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-repartition, streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-changelog (Brokerlab, not Apache Kafka)"
+          output: "[2027-01-04 12:28:25,209] WARN The topology has changed, and its new stores start empty. To process all input again, run kafka-streams-application-reset.sh. To keep state, use Materialized.as and Grouped.as. Now unused: streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-repartition, streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-changelog (Brokerlab, not Apache Kafka)"
     - runs:
         - command: echo 'the same word goes the same way' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
           terminal: worker1
@@ -413,7 +415,7 @@ steps:
             the     the
             same    same
             way     way
-            [2027-01-03 16:48:14,346] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.ConsoleConsumer)
+            [2027-01-04 12:28:36,929] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.ConsoleConsumer)
             org.apache.kafka.common.errors.TimeoutException
             Processed a total of 7 messages
       panes:
@@ -421,7 +423,7 @@ steps:
           kind: topology
           observations:
             - applicationId: streams-wordcount
-              startedAtMs: 1798994883734
+              startedAtMs: 1799065705191
               state: RUNNING
               isPaused: false
               waitingRecords: 0
@@ -697,6 +699,7 @@ steps:
               props.put("default.key.serde", Serdes.StringSerde.class);
               props.put("default.value.serde", Serdes.StringSerde.class);
               props.put("statestore.cache.max.bytes", 0);
+              props.put("commit.interval.ms", 500);
               return props;
             }
           }

@@ -1,12 +1,12 @@
 # The results of a real run. Do not edit them: record the lesson again.
-checksum: 2eafba0c4a49
+checksum: d0c19698d030
 format: 2
 inputs:
   setup: 82dc73809039
   steps:
     - id: topics
       actions: 9a46b4acca9e
-      files: 20574c66df50
+      files: bb8dff76cd53
     - id: run
       actions: 4f5c2eb6c47f
       files: 4f53cda18c2b
@@ -17,10 +17,10 @@ inputs:
       actions: fb14a6544042
       files: 4f53cda18c2b
     - id: patience
-      actions: c5a66b7b5862
+      actions: 773a4408aa48
       files: 4f53cda18c2b
     - id: serde
-      actions: f0843d226005
+      actions: d689844bbdb0
       files: 4f53cda18c2b
     - id: strange
       actions: 93ff54509ee5
@@ -70,6 +70,7 @@ steps:
             'default.key.serde': Serdes.String(),
             'default.value.serde': Serdes.String(),
             'statestore.cache.max.bytes': 0,
+            'commit.interval.ms': 500,
           });
           await streams.start();
     - runs:
@@ -95,7 +96,7 @@ steps:
           kind: topology
           observations:
             - applicationId: streams-wordcount
-              startedAtMs: 1798994748405
+              startedAtMs: 1799065570567
               state: RUNNING
               isPaused: false
               waitingRecords: 0
@@ -335,6 +336,7 @@ steps:
             'default.key.serde': Serdes.String(),
             'default.value.serde': Serdes.String(),
             'statestore.cache.max.bytes': 0,
+            'commit.interval.ms': 500,
           });
           await streams.start();
     - runs:
@@ -374,7 +376,7 @@ steps:
     - runs:
         - command: node wordcount/WordCount.ts
           terminal: worker1-2
-          output: "[2027-01-03 16:46:17,751] WARN The topology has changed, and its new stores start empty. To process all input again, run kafka-streams-application-reset.sh. To keep state, use Materialized.as and Grouped.as. Now unused: streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-repartition, streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-changelog (Brokerlab, not Apache Kafka)"
+          output: "[2027-01-04 12:26:39,520] WARN The topology has changed, and its new stores start empty. To process all input again, run kafka-streams-application-reset.sh. To keep state, use Materialized.as and Grouped.as. Now unused: streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-repartition, streams-wordcount-KSTREAM-AGGREGATE-STATE-STORE-0000000003-changelog (Brokerlab, not Apache Kafka)"
     - runs:
         - command: echo 'the same word goes the same way' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic inputTopic
           terminal: worker1
@@ -399,7 +401,7 @@ steps:
             the     the
             same    same
             way     way
-            [2027-01-03 16:46:28,361] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.ConsoleConsumer)
+            [2027-01-04 12:26:50,282] ERROR Error processing message, terminating consumer process:  (org.apache.kafka.tools.consumer.ConsoleConsumer)
             org.apache.kafka.common.errors.TimeoutException
             Processed a total of 7 messages
       panes:
@@ -407,7 +409,7 @@ steps:
           kind: topology
           observations:
             - applicationId: streams-wordcount
-              startedAtMs: 1798994777734
+              startedAtMs: 1799065599505
               state: RUNNING
               isPaused: false
               waitingRecords: 0
@@ -675,6 +677,7 @@ steps:
             'default.key.serde': Serdes.String(),
             'default.value.serde': Serdes.String(),
             'statestore.cache.max.bytes': 0,
+            'commit.interval.ms': 500,
           });
           await streams.start();
     - runs:

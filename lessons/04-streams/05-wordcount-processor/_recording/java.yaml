@@ -1,12 +1,12 @@
 # The results of a real run. Do not edit them: record the lesson again.
-checksum: 0f897c88b656
+checksum: 86a87303b9bb
 format: 2
 inputs:
   setup: 89a5001fae80
   steps:
     - id: run
       actions: c30c20778303
-      files: 85c295998260
+      files: b4ac9d80f714
     - id: clock
       actions: 8f17bef0be16
       files: 4f53cda18c2b
@@ -83,6 +83,8 @@ steps:
               // After a crash or a reload, Kafka waits this long for the old program.
               props.put("consumer.session.timeout.ms", 6000);
               props.put("consumer.heartbeat.interval.ms", 1000);
+              // A crash repeats the records since the last commit. Default: 30 seconds.
+              props.put("commit.interval.ms", 500);
               props.put("default.key.serde", Serdes.StringSerde.class);
               props.put("default.value.serde", Serdes.StringSerde.class);
               return props;
@@ -112,6 +114,8 @@ steps:
           output: ""
       terminals:
         worker1-3: |-
+          hello   1
+          kafka   1
           hello   1
           kafka   1
           hello   1
@@ -156,9 +160,6 @@ steps:
           hello   1
           kafka   1
           tick    1
-          hello   1
-          kafka   1
-          tick    1
     - runs:
         - command: kafka-topics.sh --bootstrap-server worker1:9092 --create --topic reportTopic
           terminal: worker1
@@ -177,23 +178,22 @@ steps:
           hello   1
           kafka   1
           tick    1
-          hello   1
-          kafka   1
-          tick    1
-          hello   1
-          kafka   1
-          tick    1
-          hello   1
-          kafka   1
-          tick    1
     - runs:
         - command: java wordcount/WordCountProcessor.java
           terminal: worker1-2
           output: ""
+      terminals:
+        worker1-3: |-
+          hello   1
+          kafka   1
+          tick    1
     - runs:
         - command: kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic reportTopic --from-beginning --property print.key=true
           terminal: worker1-3
           output: |-
+            hello   1 times
+            kafka   1 times
+            tick    1 times
             hello   1 times
             kafka   1 times
             tick    1 times
@@ -224,9 +224,6 @@ steps:
           output: ""
       terminals:
         worker1-3: |-
-          hello   1 times
-          kafka   1 times
-          tick    1 times
           hello   1 times
           kafka   1 times
           tick    1 times
@@ -367,6 +364,8 @@ steps:
               // After a crash or a reload, Kafka waits this long for the old program.
               props.put("consumer.session.timeout.ms", 6000);
               props.put("consumer.heartbeat.interval.ms", 1000);
+              // A crash repeats the records since the last commit. Default: 30 seconds.
+              props.put("commit.interval.ms", 500);
               props.put("default.key.serde", Serdes.StringSerde.class);
               props.put("default.value.serde", Serdes.StringSerde.class);
               return props;
@@ -380,14 +379,3 @@ steps:
 
             GROUP                     COORDINATOR (ID)          ASSIGNMENT-STRATEGY  STATE           #MEMBERS
             word-counter              localhost:9092  (1)                            Empty           0
-      terminals:
-        worker1-3: |-
-          and     1 times
-          comes   1 times
-          goes    1 times
-          hello   1 times
-          in      1 times
-          kafka   1 times
-          out     1 times
-          text    2 times
-          tick    1 times

@@ -1,12 +1,12 @@
 # The results of a real run. Do not edit them: record the lesson again.
-checksum: 87d1e22cda62
+checksum: 566b2940aa97
 format: 2
 inputs:
   setup: 89a5001fae80
   steps:
     - id: run
       actions: 6e8799b573a3
-      files: 85c295998260
+      files: b4ac9d80f714
     - id: clock
       actions: c604e0c0d286
       files: 4f53cda18c2b
@@ -72,6 +72,8 @@ steps:
             // After a crash or a reload, Kafka waits this long for the old program.
             'consumer.session.timeout.ms': 6000,
             'consumer.heartbeat.interval.ms': 1000,
+            // A crash repeats the records since the last commit. Default: 30 seconds.
+            'commit.interval.ms': 500,
             'default.key.serde': Serdes.String(),
             'default.value.serde': Serdes.String(),
           });
@@ -146,21 +148,12 @@ steps:
           hello   1
           kafka   1
           tick    1
-          hello   1
-          kafka   1
-          tick    1
     - runs:
         - command: kafka-topics.sh --bootstrap-server worker1:9092 --create --topic reportTopic
           terminal: worker1
           output: Created topic reportTopic.
       terminals:
         worker1-3: |-
-          hello   1
-          kafka   1
-          tick    1
-          hello   1
-          kafka   1
-          tick    1
           hello   1
           kafka   1
           tick    1
@@ -217,9 +210,6 @@ steps:
           output: ""
       terminals:
         worker1-3: |-
-          hello   1 times
-          kafka   1 times
-          tick    1 times
           and     1 times
           comes   1 times
           goes    1 times
@@ -295,6 +285,16 @@ steps:
           out     1 times
           text    2 times
           tick    1 times
+    - runs:
+        - command: kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group word-counter --state
+          terminal: worker1-2
+          output: |-
+            Consumer group 'word-counter' has no active members.
+
+            GROUP                     COORDINATOR (ID)          ASSIGNMENT-STRATEGY  STATE           #MEMBERS
+            word-counter              localhost:9092  (1)                            Empty           0
+      terminals:
+        worker1-3: |-
           and     1 times
           comes   1 times
           goes    1 times
@@ -304,11 +304,3 @@ steps:
           out     1 times
           text    2 times
           tick    1 times
-    - runs:
-        - command: kafka-consumer-groups.sh --bootstrap-server worker1:9092 --describe --group word-counter --state
-          terminal: worker1-2
-          output: |-
-            Consumer group 'word-counter' has no active members.
-
-            GROUP                     COORDINATOR (ID)          ASSIGNMENT-STRATEGY  STATE           #MEMBERS
-            word-counter              localhost:9092  (1)                            Empty           0
