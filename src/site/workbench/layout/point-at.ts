@@ -19,9 +19,9 @@ export function pointAt(root: ParentNode, text: string): number {
     // The margin is the height of a sticky header.
     Object.assign(part.style, { outline, outlineOffset: '-2px', scrollMarginTop: '48px' });
   }
-  // A table that scrolls by itself stays at the row that the learner has chosen.
-  const isTable =
-    found[0]?.localName === 'table' && found[0].offsetParent === found[0].parentElement;
-  if (!isTable) found[0]?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+  // A table that scrolls in a box of its own stays at the row that the learner has chosen.
+  const box = found[0]?.localName === 'table' ? found[0].parentElement : null;
+  const scrollsInBox = box && box === found[0]?.offsetParent && box.scrollHeight > box.clientHeight;
+  (scrollsInBox ? box : found[0])?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   return found.length;
 }
