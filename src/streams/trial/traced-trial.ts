@@ -15,6 +15,9 @@ import { outlineOf } from './outline.ts';
 import { type Application, lastAdvanceMs } from './program-trial.ts';
 import { Tracer } from './tracer.ts';
 
+/** Of the clock in one pause. It then jumps to the pause's end. */
+const stopsMax = 60;
+
 /** Runs an application without its cache, and notes each record's path. After an error, `trace` has the part before it. */
 export class TracedTrial {
   /** The index of the record that is being processed, or -1. */
@@ -67,17 +70,12 @@ export class TracedTrial {
   /** Leaves out the records of topics that the program does not read. Rejects with the program's error, or with DryRunLimit. */
   async run(print: (line: string) => void): Promise<void> {
     const driver = this.#createDriver(print);
-    const advance = async (byMs: number): Promise<void> => {
-      this.input = -1;
-      this.nowMs += byMs;
-      await driver.advanceWallClockTimeAsync(byMs);
-    };
     const sources = new Map(this.#plan.subTopologies.flatMap((part) => [...part.sources]));
     const bytes = Serdes.ByteArray().serializer();
     for (const [input, record] of this.#records.entries()) {
       const source = sources.get(record.topic);
       if (source === undefined) continue;
-      await advance(Math.max(0, record.timestamp - this.nowMs));
+      await this.#advance(driver, Math.max(0, record.timestamp - this.nowMs));
       this.input = input;
       this.#tracer.cause = { input };
       this.#tracer.node = source.name;
@@ -89,7 +87,22 @@ export class TracedTrial {
           record.timestamp,
         );
     }
-    await advance(Math.max(lastAdvanceMs, this.#tracer.longestIntervalMs));
+    await this.#advance(driver, Math.max(lastAdvanceMs, ...this.#tracer.intervalsMs));
+  }
+
+  /** The driver punctuates once per call, so the clock stops whenever a punctuator is due. */
+  async #advance(driver: TopologyTestDriver, byMs: number): Promise<void> {
+    const [startMs, endMs] = [this.#records[0]?.timestamp ?? 0, this.nowMs + byMs];
+    const { intervalsMs } = this.#tracer;
+    this.input = -1;
+    let stops = 0;
+    do {
+      const mayStop = stops++ < stopsMax && this.#tracer.isShort;
+      const waitsMs = mayStop ? intervalsMs.map((ms) => ms - ((this.nowMs - startMs) % ms)) : [];
+      const stepMs = Math.min(endMs - this.nowMs, ...waitsMs);
+      this.nowMs += stepMs;
+      await driver.advanceWallClockTimeAsync(stepMs);
+    } while (this.nowMs < endMs);
   }
 
   #createDriver(print: (line: string) => void): TopologyTestDriver {

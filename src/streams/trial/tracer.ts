@@ -40,8 +40,8 @@ export class Tracer implements ProcessorWatcher {
   cause: Caused = { input: -1 };
   /** The node that has last received a record. */
   node = '';
-  /** The longest interval of a wall-clock punctuator. */
-  longestIntervalMs = 0;
+  /** Of the wall-clock punctuators. */
+  readonly intervalsMs: number[] = [];
   readonly #outline: Outline;
   readonly #inSource: (stack: string) => string;
   readonly #hops: Hop[] = [];
@@ -68,6 +68,11 @@ export class Tracer implements ProcessorWatcher {
       stores: [...this.#stores.keys()],
       entries: [...this.#stores].flatMap(([name, store]) => readEntries(name, store)),
     };
+  }
+
+  /** Whether the trace is far from its limit, and quick to show. */
+  get isShort(): boolean {
+    return this.#hops.length + this.#calls.length < eventsMax / 20;
   }
 
   watch({ edges, contexts }: StreamTask): void {
@@ -98,8 +103,8 @@ export class Tracer implements ProcessorWatcher {
   }
 
   onSchedule(intervalMs: number, type: PunctuationType): void {
-    if (type === PunctuationType.WALL_CLOCK_TIME)
-      this.longestIntervalMs = Math.max(this.longestIntervalMs, intervalMs);
+    if (type === PunctuationType.WALL_CLOCK_TIME && !this.intervalsMs.includes(intervalMs))
+      this.intervalsMs.push(intervalMs);
   }
 
   onPunctuation(punctuationMs: number): void {

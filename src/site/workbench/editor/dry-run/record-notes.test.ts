@@ -168,11 +168,33 @@ test('a processor shows its store’s calls, and a slow punctuator’s output', 
     'java',
   );
   expect([7, 10, 11].map((line) => noteOf(1, line))).toEqual([
-    'at 00:02:04 → size: 2',
+    'at 00:02:00 → size: 2',
     'a: null',
     'a: ab',
   ]);
   expect([10, 11].map((line) => noteOf(4, line))).toEqual(['a: ab', 'a: b']);
   expect(trace.entries.map(({ key, value }) => key + value)).toEqual(['ab', 'bc']);
-  expect(trace.updates).toMatchObject([{ topic: 'out', punctuationMs: 124_000 }]);
+  expect(trace.updates).toMatchObject([{ topic: 'out', punctuationMs: 120_000 }]);
 });
+
+test.for([
+  [1000, 64, [1000, 2000, 3000, 4000, 5000, 6000]],
+  [10_000, 6, [10_000, 20_000, 30_000, 40_000, 50_000, 60_000]],
+])(
+  'a punctuator with %i ms runs on time, also after the last record',
+  async ([ms, count, times]) => {
+    const { noteOf, trace } = await dryRun(
+      `builder.<String, String>stream("left").process(() -> new Processor<String, String, String, String>() {
+      public void init(ProcessorContext<String, String> context) {
+        context.schedule(Duration.ofMillis(${ms}), PunctuationType.WALL_CLOCK_TIME, time ->
+          context.forward(new Record<>("tick", "" + time, time)));
+      }
+      public void process(Record<String, String> record) {}
+    }).to("out");`,
+      'java',
+    );
+    expect(trace.updates).toHaveLength(count);
+    expect(trace.updates.slice(0, 6).map(({ value }) => Number(value))).toEqual(times);
+    expect(noteOf(4, 4)).toMatch(new RegExp(`^at \\S+ → tick: ${Math.max(5000, ms)}$`));
+  },
+);

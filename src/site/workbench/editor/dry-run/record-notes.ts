@@ -94,11 +94,13 @@ function effectOf(places: readonly NodePlace[], trace: Trace, input: number): Ef
   };
 }
 
-/** Returns the values of an input record. If it has none, its effect may show in the next punctuation. */
+/** Returns the values of an input record, with the first punctuation after it. If it has none, its effect may show in a later one. */
 function causedBy<T extends Caused>(input: number, all: readonly T[]): readonly T[] {
   const own = all.filter((value) => value.input === input);
   const next = all.find((value) => value.input > input && value.punctuationMs !== undefined);
-  if (own.length > 0 || next === undefined) return own;
+  const firstMs = own.find(({ punctuationMs }) => punctuationMs !== undefined)?.punctuationMs;
+  if (own.length > 0 || next === undefined)
+    return own.filter(({ punctuationMs = firstMs }) => punctuationMs === firstMs);
   return all.filter(
     (value) => value.input === next.input && value.punctuationMs === next.punctuationMs,
   );

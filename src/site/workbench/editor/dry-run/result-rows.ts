@@ -18,8 +18,13 @@ export function resultRows(
     if (was === undefined) return { ...row, change: 'added' };
     return was === row.value ? row : { ...row, change: 'changed', was };
   });
+  // A removed row's own punctuation may no longer exist, so it stands with the latest one.
+  const punctuationOf = ({ topic, punctuationMs }: Update): number | undefined =>
+    showsAll || punctuationMs === undefined
+      ? punctuationMs
+      : (now.findLast((row) => row.topic === topic)?.punctuationMs ?? punctuationMs);
   const removed = [...old].flatMap(([id, row]): ResultRow[] =>
-    rows.has(id) ? [] : [{ ...row, change: 'removed' }],
+    rows.has(id) ? [] : [{ ...row, punctuationMs: punctuationOf(row), change: 'removed' }],
   );
   const all = [...present, ...removed];
   return showsAll ? all : all.sort((a, b) => Number(!a.change) - Number(!b.change));
