@@ -186,12 +186,16 @@ export interface Repair extends Range {
   readonly insert: string;
 }
 
+const actualType = { en: ' This is {}.', zh: '这里却是 {}。' };
+
 /** A mistake in the Java, or a part that has no exact conversion. */
 export class Problem extends Error {
   readonly kind: keyof typeof advice;
   readonly at: number;
   readonly subject: string;
   repair: Repair | undefined;
+  /** The type that stands where `subject` is needed. */
+  #actual = '';
 
   constructor(kind: keyof typeof advice, place: Pick<Range, 'from'>, subject = '') {
     super(kind);
@@ -209,10 +213,15 @@ export class Problem extends Error {
     return this;
   }
 
+  found(actual: string): this {
+    if (actual !== this.subject && !actual.includes('?')) this.#actual = actual.slice(0, 80);
+    return this;
+  }
+
   adviceIn(lang: string): string {
-    return advice[this.kind][lang.startsWith('zh') ? 'zh' : 'en']
-      .replace('{}', () => this.subject)
-      .trim();
+    const language = lang.startsWith('zh') ? 'zh' : 'en';
+    const text = advice[this.kind][language].replace('{}', () => this.subject).trim();
+    return text + (this.#actual && actualType[language].replace('{}', () => this.#actual));
   }
 }
 

@@ -46,7 +46,7 @@ export function asFunction(value: Value, { classes }: Scope): Value {
 }
 
 function wrongType({ node, type: actual }: Value, type: Type, scope: Scope): Problem {
-  const problem = new Problem('wrongType', node, inJava(type));
+  const problem = new Problem('wrongType', node, inJava(type)).found(inJava(actual));
   if (/^-?\d+$/.test(node.text) && ['Long', 'Double'].includes(type.name))
     return problem.repairedBy(node, node.text + (type.name === 'Long' ? 'L' : '.0'));
   const [serde] = scope.classes.membersOf(typeOf('Serdes'), type.args[0]?.name ?? '');
@@ -60,7 +60,8 @@ export function castTo(type: Type, given: Value): Value {
   const { node, code } = value;
   const from = unboxed(value.type).name;
   if (from === type.name) return { ...value, type };
-  if (!isNumeric(value.type) || !isNumeric(type)) node.refuse('wrongType', type.name);
+  if (!isNumeric(value.type) || !isNumeric(type))
+    throw new Problem('wrongType', node, type.name).found(inJava(value.type));
   if (from === 'char') return computed(node, type, `${operand(value)}.charCodeAt(0)`);
   if (type.name === 'char')
     return computed(node, type, `String.fromCharCode(${castTo(typeOf('int'), value).code})`);

@@ -28,7 +28,8 @@ export function lambda(node: Node, outer: Scope, expected: Type): Value {
     ? classes.read(node.type)
     : (signature.at(-1) ?? unknown);
   const wanted = signature.at(-1) ?? unknown;
-  if (!classes.isAssignable(result, wanted)) node.refuse('wrongType', inJava(wanted));
+  if (!classes.isAssignable(result, wanted))
+    throw new Problem('wrongType', node, inJava(wanted)).found(inJava(result));
   if (node.is('MethodDeclaration') && !node.hasModifier('public'))
     node.refuse('missingMethod', node.name);
   const frame: Frame = { result, returned: [] };

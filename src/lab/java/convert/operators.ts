@@ -42,7 +42,7 @@ function equality(node: Node, left: Value, right: Value, { classes }: Scope): Va
     classes.own.has(type.name) ||
     classes.viewAs(type, 'Enum');
   if (!classes.isAssignable(left.type, right.type) && !classes.isAssignable(right.type, left.type))
-    right.node.refuse('wrongType', inJava(left.type));
+    throw new Problem('wrongType', right.node, inJava(left.type)).found(inJava(right.type));
   if (types.some(hasIdentity)) return infix(left, operator, right, 'boolean');
   const problem = new Problem('identity', node);
   if (!types.every(isSimple) || node.text.includes('\n')) throw problem;

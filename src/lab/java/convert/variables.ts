@@ -1,5 +1,6 @@
 import { StreamsConfig } from '../../../streams/tasks/config-constants.ts';
 import { agree, inJava, isPrimitive, type Type, typeOf, unknown } from '../library/types.ts';
+import { Problem } from '../problems.ts';
 import type { Node } from '../syntax/node.ts';
 import { convertTo } from './coercions.ts';
 import { braces, hang } from './layout.ts';
@@ -60,7 +61,7 @@ function checkTypeArguments(stated: Type, actual: Type, initializer: Node): void
     !['Fn', 'Array', 'Comparator'].includes(stated.name);
   const hasWildcard = initializer.parent?.parent?.find('GenericType')?.text.includes('?');
   if (isComparable && !hasWildcard && !agree(stated, { ...actual, name: stated.name }))
-    initializer.refuse('wrongType', inJava(stated));
+    throw new Problem('wrongType', initializer, inJava(stated)).found(inJava(actual));
 }
 
 /** Returns the `put` statements right after `new Properties()` that one object literal can replace. */
