@@ -169,9 +169,13 @@ export class Editor {
 
   /** Runs a command of the text. Saves all files first, because a command may read any of them. */
   saveAndRun(command: TerminalCommand): Promise<RunOutcome> {
+    return this.run(command, command.isOfSolution ? undefined : () => this.saveAll());
+  }
+
+  /** If the command starts the program of an open file, each save restarts it from now on. */
+  run(command: TerminalCommand, save = () => Promise.resolve()): Promise<RunOutcome> {
     const open = [...this.#files.values()].filter(({ machine }) => machine === command.machine);
     const paths = open.map(({ path }) => path);
-    const save = () => (command.isOfSolution ? Promise.resolve() : this.saveAll());
     return this.#context.runner.runCommand(command, save, paths);
   }
 

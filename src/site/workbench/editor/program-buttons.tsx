@@ -24,9 +24,11 @@ export function ProgramButtons({ file, context, isSeen }: FileProps): VNode | nu
   const { machine, path, name, status } = file;
   const { runner, text, words } = context;
   const [isRunning, setRunning] = useState(false);
-  useRepeat(isSeen.value, lookEveryMs, async () =>
-    setRunning(await runner.isRunning(machine, path)),
-  );
+  const [isOutdated, setOutdated] = useState(false);
+  useRepeat(isSeen.value, lookEveryMs, async () => {
+    setRunning(await runner.isRunning(machine, path));
+    setOutdated(await runner.isOutdated(machine, path));
+  });
   const run = () => {
     status.value = '';
     programRun.send();
@@ -54,7 +56,7 @@ export function ProgramButtons({ file, context, isSeen }: FileProps): VNode | nu
   return (
     <span class="program-buttons" data-running={isRunning}>
       {isRunning && !awaitsConversion && (
-        <Button class="on-focus" onClick={run}>
+        <Button class={isOutdated ? '' : 'on-focus'} onClick={run}>
           {words.restartProgram}
         </Button>
       )}

@@ -69,7 +69,8 @@ async function start(
   earlier: readonly FileBytes[],
 ): Promise<void> {
   const { sandbox, stopped } = lab.machines;
-  const outcome: RunOutcome = await lab.terminals.run(command);
+  const runner = (await lab.panes.loadedEditor()) ?? lab.terminals;
+  const outcome: RunOutcome = await runner.run(command);
   if (outcome.kind === 'busy') return;
   let hasEnded = false;
   const wasProvoked = watchForWork(lab, command.command);
