@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { openSite } from '../../testing/browser/open-site.ts';
+import { startFrom } from '../../testing/browser/wreck-step.ts';
 
 const site = await openSite();
 afterAll(() => site.close());
@@ -38,6 +39,16 @@ test('the offer names the program that it would replace, and declining keeps it'
   expect(await page.evaluate('lab.exec("tail -n 1 ~/wordcount/WordCount.ts")')).toMatchObject({
     stdout: '// mine\n',
   });
+});
+
+test('the offer goes away once the step’s own menu has done the earlier steps', async () => {
+  const { page } = await site.open('/en/04-streams/02-wordcount-dsl/#run');
+  const command = page.locator('#run lab-command').last();
+  const offer = command.getByRole('button', { name: 'Run anyway' });
+  await command.locator('[data-action=run]').click();
+  await offer.waitFor();
+  await startFrom(page, 'run');
+  await offer.waitFor({ state: 'detached' });
 });
 
 test('on a phone, a wrong address leads back, reaching Run loads the lab, and a swipe scrolls the terminal', async () => {

@@ -3,7 +3,7 @@
 import type { MissingSteps } from '../../../course/lesson-lab/step-checks.ts';
 import { fill } from '../../../ui/translate.ts';
 import type { LessonContext } from '../../content/lesson-context.ts';
-import { labBooted } from '../../frame/page-signals.ts';
+import { labBooted, stepEntered } from '../../frame/page-signals.ts';
 import type { LabHandle } from '../lab-handle.ts';
 import { loadChecklists } from '../steps.ts';
 import { addButton, say, setPhase } from './command-result.ts';
@@ -24,6 +24,14 @@ export interface TooEarly extends MissingSteps {
 /** The steps in which a command has run. A learner who works in order is not asked, also before a step has ticked. */
 const entered = new Set<string>();
 labBooted.listen(() => entered.clear());
+// The lab is now at another step, so an open question may name steps that are done.
+stepEntered.listen(({ outcome }) => {
+  if (outcome !== 'ready') return;
+  for (const command of document.querySelectorAll<HTMLElement>('[data-phase=early]')) {
+    delete command.dataset['phase'];
+    say(command, '');
+  }
+});
 
 /** Returns undefined if the command can run, and then notes that its step has been entered. */
 export async function findMissingSteps({
