@@ -77,7 +77,7 @@ export const en = {
   versionNotKept:
     'The history cannot store the present {names}, so it would be lost. Replace it anyway?',
   removeSolution:
-    '{names} has a solution’s code and your own changes. Go back to the version before the solution? Yours stays in the history. If you keep it, the step still counts as done with a solution.',
+    '“Start from this step” or “Apply” wrote a solution into {names}, and you have changed it since. Go back to the version before the solution? Yours stays in the history. If you keep it, the step still counts as done with a solution.',
   withoutSolution: 'Remove the solution',
   history: 'History',
   backToFiles: 'Back to the files',
