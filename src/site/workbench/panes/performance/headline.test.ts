@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { bestRowOf } from '../../../../course/model/perf/experiment-answer.ts';
 import { experimentOf } from '../../../../course/model/perf/experiments.ts';
+import { columnsOf } from './experiment-columns.tsx';
 import { text } from './format.ts';
 import { headlineOf } from './headline.ts';
 import { experimentChartsOf } from './run-charts.ts';
@@ -54,4 +55,16 @@ test('the number of other tools reads as words', () => {
 test('unthrottled trials have no chart of latency', () => {
   const charts = experimentChartsOf(experimentOf([runAt(2), runAt(4, 1)]), undefined, text);
   expect(charts.map(({ title }) => title)).toEqual(['Throughput']);
+});
+
+test('a row without a latency has a dash, and a table without any has no such column', () => {
+  const p99Of = (...runs) =>
+    columnsOf({ experiment: experimentOf(runs), text }).find(({ look }) => look === 'perf-p99');
+  const without = (at) =>
+    runAt(4, at, { steady: { megabytesPerSecond: 4, recordsPerSecond: 4000 } });
+  const limited = runAt(4, 0, {
+    command: runAt(4).command.replace('throughput -1', 'throughput 4000'),
+  });
+  expect(p99Of(limited, without(1)).cells.toSorted()).toEqual(['5,800', '–']);
+  expect(p99Of(without(0), without(1))).toBeUndefined();
 });
