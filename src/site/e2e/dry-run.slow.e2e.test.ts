@@ -99,6 +99,20 @@ test('the learner’s input survives a reload, and a wrong serde’s error begin
   await status.getByText(/Record 1 · ClassCastException/).waitFor();
 });
 
+test('after a reload, a save still restarts the program, and a renamed store is announced', async () => {
+  const { page, exec } = await open('04-streams/02-wordcount-dsl/?code=java#run');
+  await page.evaluate("lab.catchUp('empty-word')");
+  await page.reload();
+  await page.evaluate('lab.start()');
+  await expect
+    .poll(() => exec(`kafka-consumer-groups.sh ${server} --describe --all-groups --state`))
+    .toMatch(/streams-wordcount.*Stable/);
+  const { edit } = await openDryRun(page);
+  await edit('.groupBy(', '.filter((key, word) -> word.length() > 5).groupBy(');
+  await page.keyboard.press('Control+s');
+  await page.getByText('This edit has renamed a store').waitFor();
+});
+
 test('it needs no broker, and recovers from code that never yields', async () => {
   const { page, rows, edit, status } = await open('09-tour/01-one-hour/');
   await page.evaluate("lab.openFile('worker1', '/home/learner/wordcount/WordCount.ts')");

@@ -20,6 +20,8 @@ export interface Observation {
   readonly waitingRecords: number;
   /** The commit interval while the record cache holds updates, and otherwise 0. */
   readonly cacheDelayMs: number;
+  /** An edit has renamed its stores, so they lack the earlier state. */
+  readonly startedEmpty: boolean;
   readonly subTopologies: readonly DescribedSubTopology[];
   readonly places: readonly NodePlace[];
   readonly edges: readonly ObservedEdge[];

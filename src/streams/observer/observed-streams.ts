@@ -106,6 +106,7 @@ export class ObservedStreams extends StreamsClient {
       isPaused: this.isPaused(),
       waitingRecords: countWaitingRecords(this.tasks),
       cacheDelayMs: this.tasks.every((task) => task.isCacheEmpty) ? 0 : this.#commitIntervalMs,
+      startedEmpty: this.startedEmpty,
       ...observeTasks(this.tasks),
       topics: this.#tails?.topics ?? [],
     } satisfies Observation);

@@ -68,6 +68,7 @@ export class StreamsClient extends InteractiveQueries {
   readonly #threads: ThreadGroup;
   #globalTables: GlobalTables | undefined;
   #metadata: StreamsMetadataState | undefined;
+  #startedEmpty = false;
   #purger: RepartitionPurger | undefined;
   /** The error for which this instance has requested SHUTDOWN_APPLICATION. */
   #shutdownCause: unknown;
@@ -219,6 +220,11 @@ export class StreamsClient extends InteractiveQueries {
     return toMetrics([...own, ...this.#threads.alive.flatMap((thread) => thread.metrics())]);
   }
 
+  /** Whether a changed topology has left the application's old state behind. */
+  protected get startedEmpty(): boolean {
+    return this.#startedEmpty;
+  }
+
   protected running(): RunningInstance {
     this.#state.checkRunning();
     const admin = this.#admin;
@@ -252,6 +258,7 @@ export class StreamsClient extends InteractiveQueries {
     // The topics are checked again with each rebalance. Only the first check warns.
     const prepared = await unlessAborted(prepare(this.#host.logger), signal);
     if (prepared === undefined) return;
+    this.#startedEmpty = prepared.startsEmpty === true;
     const topics = new TopicWatcher(prepared, prepare);
     const { purgeIntervalMs } = this.#settings;
     this.#purger = new RepartitionPurger(admin, this.#host.clock, prepared.plan, purgeIntervalMs);

@@ -122,4 +122,6 @@ export interface PreparedTopics {
   readonly plan: TopologyPlan;
   /** The partition counts of all topics that the topology reads, and of its changelogs. */
   readonly partitionCounts: ReadonlyMap<string, number>;
+  /** New internal topics have taken the place of others with generated names. */
+  readonly startsEmpty?: boolean;
 }

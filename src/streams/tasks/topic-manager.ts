@@ -41,13 +41,13 @@ export async function prepareTopics(
     else if (count !== topic.partitionCount) throw wrongCount(topic, count, settings);
   }
   const unused = unusedTopics(existing, internalTopics, settings.applicationId);
-  if (missing.length > 0 && unused.length > 0)
-    logger?.log('WARN', ownLogSource, changedTopology(unused));
+  const startsEmpty = missing.length > 0 && unused.length > 0;
+  if (startsEmpty) logger?.log('WARN', ownLogSource, changedTopology(unused));
   await Promise.all(missing.map((topic) => createTopic(admin, topic)));
   const sources = new Set(plan.subTopologies.flatMap((each) => [...each.sources.keys()]));
   const partitionCounts = new Map([...existing].filter(([name]) => sources.has(name)));
   for (const { name, partitionCount } of internalTopics) partitionCounts.set(name, partitionCount);
-  return { plan, partitionCounts };
+  return { plan, partitionCounts, startsEmpty };
 }
 
 async function countPartitions(admin: Admin): Promise<Map<string, number>> {

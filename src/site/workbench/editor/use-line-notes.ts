@@ -1,5 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import type { Observation } from '../../../streams/observer/observation.ts';
 import { fill } from '../../../ui/translate.ts';
+import type { WorkbenchTexts } from '../../i18n/en/workbench.ts';
 import { useRepeat } from '../controls.tsx';
 import { dryNotesOf } from './dry-run/dry-notes.ts';
 import type { DryRunSession } from './dry-run/dry-run-session.ts';
@@ -19,6 +21,8 @@ interface RealProgram {
 const notesEveryMs = 400;
 /** A program whose results take this long looks broken. */
 const noticedDelayMs = 5000;
+/** Time to send a record and wonder at its count. The notice covers some code. */
+const emptyNoticeMs = 45_000;
 const notRunning: RealProgram = { notes: new Map(), notice: '', hasValues: false };
 
 /**
@@ -62,12 +66,20 @@ async function readProgram({ file, context }: FileProps): Promise<RealProgram> {
     return { ...notRunning, notice: fill(words.runsOldText, { name: file.name }) };
   const observations = await readObservations(file, context);
   if (observations.length === 0) return notRunning;
-  const delayMs = Math.max(...observations.map(({ cacheDelayMs }) => cacheDelayMs));
   return {
     notes: lineNotesOf(file, observations, words.lastOutputs),
-    notice: noticedDelayMs <= delayMs ? fill(words.cacheHolds, { seconds: delayMs / 1000 }) : '',
+    notice: noticeOf(observations, words),
     hasValues: observations.some(({ edges }) => edges.some(({ records }) => records > 0)),
     isPaused: observations.some(({ isPaused }) => isPaused),
     reset: observations[0] && resetCommand(observations[0], context),
   };
+}
+
+/** Explains results that are late, or that start over. */
+function noticeOf(observations: readonly Observation[], words: WorkbenchTexts): string {
+  const delayMs = Math.max(...observations.map(({ cacheDelayMs }) => cacheDelayMs));
+  if (noticedDelayMs <= delayMs) return fill(words.cacheHolds, { seconds: delayMs / 1000 });
+  const isNews = ({ startedEmpty, startedAtMs }: Observation): boolean =>
+    startedEmpty && Date.now() - startedAtMs < emptyNoticeMs;
+  return observations.some(isNews) ? words.startedEmpty : '';
 }

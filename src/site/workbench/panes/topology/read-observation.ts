@@ -59,6 +59,7 @@ const observation = z.object({
   isPaused: z.boolean(),
   waitingRecords: count,
   cacheDelayMs: z._default(z.number(), 0),
+  startedEmpty: z._default(z.boolean(), false),
   subTopologies: listOf(subTopology, nodesMax),
   places: z._default(listOf(place, nodesMax), []),
   edges: listOf(edge, edgesMax),
