@@ -22,7 +22,7 @@ export interface DryResult {
   readonly isStale: boolean;
 }
 
-const typingPauseMs = 120;
+const typingPauseMs = 100;
 /** A half-typed record often makes a program throw. Its exception is held back for this long. */
 const recordPauseMs = 1200;
 const measurementLookMs = 1000;
