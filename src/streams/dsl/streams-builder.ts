@@ -35,10 +35,12 @@ export class StreamsBuilder {
   }));
   readonly #topology: Topology | undefined;
 
+  constructor();
   /**
    * With `reusesTopology`, each `build()` extends and returns the same topology, as in Java. What
    * the program has added to it then stays. Otherwise each returns a new one.
    */
+  constructor(options: { readonly reusesTopology?: boolean });
   constructor(options?: { readonly reusesTopology?: boolean }) {
     this.#topology = options?.reusesTopology ? new Topology() : undefined;
   }
