@@ -24,7 +24,7 @@ lines // first
   expect(program!.topics).toEqual(['lines', 'kept']);
   expect(program!.typeScript).toContain(`
 // Reads lines.
-const builder = new StreamsBuilder();
+const builder = new StreamsBuilder({ reusesTopology: true });
 const lines = builder.stream<string, string>('lines'); // all of them
 
 lines // first

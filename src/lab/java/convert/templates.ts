@@ -55,15 +55,6 @@ const filters: Readonly<Record<string, (value: Value, scope: Scope) => Value>> =
     const type = jsonTypeOf(known(value).type, scope) ?? value.node.refuse();
     return /double/i.test(type) ? { ...value, code: `${value.code}, ${type}` } : value;
   },
-  // The option matters only to a program that builds twice, or adds to a topology by hand.
-  newBuilder: ({ node, type }, { program }) =>
-    computed(
-      node,
-      type,
-      /\.build\(.*\.build\(|\.add(Source|Processor|Sink)\(/s.test(program.root.text)
-        ? 'new StreamsBuilder({ reusesTopology: true })'
-        : 'new StreamsBuilder()',
-    ),
   printable: (value, scope) =>
     value.type.args.every((arg) => printsAlike(arg, scope))
       ? value

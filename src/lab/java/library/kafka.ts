@@ -99,7 +99,7 @@ Bytes → Uint8Array
 ${serdeClasses.join('')}
 
 StreamsBuilder
-  new() → $0:newBuilder
+  new() → new StreamsBuilder({ reusesTopology: true })
   KStream<K, V> stream(String, [Consumed<K, V>])
   KStream<K, V> stream(Collection<String>, [Consumed<K, V>]) → $0.stream([...$1], $*) as $type
   KTable<K, V> table(String, [Materialized<K, V, ?>])

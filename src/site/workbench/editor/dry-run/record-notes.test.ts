@@ -198,3 +198,13 @@ test.for([
     expect(noteOf(4, 4)).toMatch(new RegExp(`^at \\S+ → tick: ${Math.max(5000, ms)}$`));
   },
 );
+
+test('in Java, a method that builds returns the same topology each time', async () => {
+  const { trace } = await dryRun(
+    `builder.stream("left", Consumed.as("source"));
+    java.util.function.Supplier<Topology> topology = builder::build;
+    topology.get() . addSink ("copy", "out", "source");`,
+    'java',
+  );
+  expect(trace.outline.sinks).toEqual(['out']);
+});
