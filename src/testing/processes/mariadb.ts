@@ -25,7 +25,8 @@ export async function startMariaDb(
   if (spawnSync('mariadbd', ['--version']).status !== 0)
     return { reason: 'MariaDB is not installed' };
   const folder = mkdtempSync(join(tmpdir(), 'efak-mariadb-'));
-  const common = ['--no-defaults', `--datadir=${folder}/data`, '--user=root'];
+  // A server that starts deletes every temporary table in its tmpdir, even those of another server.
+  const common = ['--no-defaults', `--datadir=${folder}/data`, `--tmpdir=${folder}`, '--user=root'];
   const installed = spawnSync('mariadb-install-db', [
     ...common,
     '--auth-root-authentication-method=normal',
@@ -43,7 +44,7 @@ export async function startMariaDb(
   const start = async () => {
     const child = spawn('mariadbd', args, { stdio: 'ignore' });
     const ended = once(child, 'exit');
-    while (child.exitCode === null && !(await answers(port))) await sleep(50);
+    while (child.exitCode === null && !(await greets(port))) await sleep(50);
     return { child, ended };
   };
   let server = await start();
@@ -57,19 +58,23 @@ export async function startMariaDb(
       server = await start();
     },
     async stop() {
-      server.child.kill('SIGTERM');
+      // Just after its start, the server can hang on SIGTERM. Its data is deleted anyway.
+      server.child.kill('SIGKILL');
       await server.ended;
       rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
-function answers(port: number): Promise<boolean> {
+/** The port opens while the server is still starting. It sends its greeting once it is ready. */
+function greets(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1');
-    socket.once('connect', () => resolve(true));
-    socket.once('error', () => resolve(false));
-    socket.unref();
-    socket.once('connect', () => socket.destroy());
+    socket.once('data', () => {
+      resolve(true);
+      socket.destroy();
+    });
+    socket.on('error', () => resolve(false));
+    socket.once('close', () => resolve(false));
   });
 }
