@@ -1,7 +1,7 @@
 // Records what Apache's MirrorMaker 3.8.0 does in the sessions of src/connect/mirror/testing/session.ts.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { MirroredCluster } from '../../src/connect/mirror/testing/mirrored-cluster.ts';
 import { sessions } from '../../src/connect/mirror/testing/session.ts';
@@ -12,7 +12,7 @@ import { apacheKafkaLauncher, BrokerProcess } from '../../src/testing/processes/
 import { projectRoot } from '../../src/testing/project-root.ts';
 
 const jars = join(projectRoot, '.cache', 'mirror-maker-3.8.0');
-const reason = existsSync(jars) ? undefined : fetchMavenJars(join('mirror', 'pom.xml'), jars);
+const reason = fetchMavenJars(join('mirror', 'pom.xml'), jars);
 const kafka = reason === undefined ? findApacheKafka({ fetch: true }) : { reason };
 if ('reason' in kafka) throw new TypeError(kafka.reason);
 

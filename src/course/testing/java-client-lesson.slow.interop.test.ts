@@ -10,7 +10,7 @@ import { projectRoot } from '../../testing/project-root.ts';
 
 const run = promisify(execFile);
 const libs = join(projectRoot, '.cache', 'spring-boot-3.4.1');
-if (!existsSync(libs)) fetchMavenJars(join('spring', 'pom.xml'), libs);
+fetchMavenJars(join('spring', 'pom.xml'), libs);
 
 const part = join(projectRoot, 'lessons', '06-production');
 

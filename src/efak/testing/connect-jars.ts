@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fetchMavenJars } from '../../testing/processes/apache-kafka.ts';
 import { projectRoot } from '../../testing/project-root.ts';
@@ -9,10 +8,8 @@ const folder = join(projectRoot, '.cache', 'kafka-connect-3.8.0');
 export function findConnectJars():
   | { readonly connectors: string; readonly jmxExporter: string }
   | { readonly reason: string } {
-  const reason = existsSync(folder)
-    ? undefined
-    : fetchMavenJars(join('connect', 'pom.xml'), folder);
-  if (!existsSync(folder)) return { reason: reason ?? 'Maven could not fetch the connectors' };
+  const reason = fetchMavenJars(join('connect', 'pom.xml'), folder);
+  if (reason !== undefined) return { reason };
   return {
     connectors: join(folder, 'connect-file-3.8.0.jar'),
     jmxExporter: join(folder, 'jmx_prometheus_javaagent-1.0.1.jar'),

@@ -1,9 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '../../base/host/nodejs/free-port.ts';
 import { eventually } from '../../testing/eventually.ts';
 import { atExit } from '../../testing/processes/at-exit.ts';
+import { fillOnce } from '../../testing/processes/fill-once.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 
 const version = '2.3.1.Final';
@@ -13,23 +14,20 @@ const home = join(projectRoot, '.cache', `apicurio-${version}`);
 export function findApicurio(): { readonly jar: string } | { readonly reason: string } {
   const jar = join(home, `apicurio-registry-app-${version}-runner.jar`);
   if (spawnSync('java', ['-version']).status !== 0) return { reason: 'there is no Java here' };
-  if (existsSync(jar)) return { jar };
-  // An interrupted download must not look complete.
-  const partial = `${home}.partial`;
-  rmSync(partial, { recursive: true, force: true });
-  mkdirSync(partial, { recursive: true });
-  const artifact = `-Dartifact=io.apicurio:apicurio-registry-app:${version}:tar.gz:all`;
-  const archive = `apicurio-registry-app-${version}-all.tar.gz`;
-  const run = (program: string, ...args: string[]) =>
-    spawnSync(program, args, { cwd: partial }).status === 0;
-  if (
-    !run('mvn', '-q', '-B', 'dependency:copy', artifact, `-DoutputDirectory=${partial}`) ||
-    !run('tar', 'xzf', archive)
-  )
-    return { reason: 'Maven could not fetch Apicurio' };
-  rmSync(join(partial, archive));
-  renameSync(partial, home);
-  return { jar };
+  const reason = fillOnce(home, (partial) => {
+    const artifact = `-Dartifact=io.apicurio:apicurio-registry-app:${version}:tar.gz:all`;
+    const archive = `apicurio-registry-app-${version}-all.tar.gz`;
+    const run = (program: string, ...args: string[]) =>
+      spawnSync(program, args, { cwd: partial }).status === 0;
+    if (
+      !run('mvn', '-q', '-B', 'dependency:copy', artifact, `-DoutputDirectory=${partial}`) ||
+      !run('tar', 'xzf', archive)
+    )
+      return 'Maven could not fetch Apicurio';
+    rmSync(join(partial, archive));
+    return undefined;
+  });
+  return reason === undefined ? { jar } : { reason };
 }
 
 /** Starts a registry that keeps its schemas in memory. `url` is that of Confluent's API. */

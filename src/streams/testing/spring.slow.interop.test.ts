@@ -16,7 +16,7 @@ import { projectRoot } from '../../testing/project-root.ts';
 
 const libs = join(projectRoot, '.cache', 'spring-boot-3.4.1');
 const hasCompiler = spawnSync('javac', ['-version']).status === 0;
-if (hasCompiler && !existsSync(libs)) fetchMavenJars(join('spring', 'pom.xml'), libs);
+if (hasCompiler) fetchMavenJars(join('spring', 'pom.xml'), libs);
 const reason = hasCompiler && existsSync(libs) ? '' : ' (needs a JDK and Maven)';
 
 const text = (bytes: Uint8Array | null | undefined) => new TextDecoder().decode(bytes ?? undefined);

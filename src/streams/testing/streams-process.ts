@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Admin } from '../../kafka/client/admin/admin.ts';
@@ -7,6 +7,7 @@ import { GroupAdmin } from '../../kafka/client/admin/group-admin.ts';
 import { formatTopicPartition } from '../../kafka/client/connection/topic-partition.ts';
 import { eventually } from '../../testing/eventually.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
+import { fetchMavenJars } from '../../testing/processes/apache-kafka.ts';
 import { atExit } from '../../testing/processes/at-exit.ts';
 import { residentMemoryOf } from '../../testing/processes/resident-memory.ts';
 import { projectRoot } from '../../testing/project-root.ts';
@@ -33,12 +34,8 @@ export const javaLibraries = join(projectRoot, '.cache', 'topology-recorder', 'l
 /** Finds Kafka Streams 3.8.0. Maven downloads it on first use. */
 export function findKafkaStreams(): StreamsEngine | { reason: string } {
   if (spawnSync('java', ['-version']).status !== 0) return { reason: 'there is no Java here' };
-  const hasJars = () => existsSync(join(javaLibraries, 'kafka-streams-3.8.0.jar'));
-  if (!hasJars()) {
-    const goal = ['dependency:copy-dependencies', `-DoutputDirectory=${javaLibraries}`];
-    spawnSync('mvn', ['-q', '-B', '-f', join(javaProject, 'pom.xml'), ...goal]);
-  }
-  if (!hasJars()) return { reason: 'Maven could not fetch Kafka Streams' };
+  const reason = fetchMavenJars(join('..', 'kafka-streams', 'pom.xml'), javaLibraries);
+  if (reason !== undefined) return { reason };
   const source = 'src/main/java/org/apache/kafka/streams/Applications.java';
   const main = ['-Xmx2G', '-cp', join(javaLibraries, '*'), join(javaProject, source)];
   return {

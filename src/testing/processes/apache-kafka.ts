@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../project-root.ts';
+import { fillOnce } from './fill-once.ts';
 
 /** A release of Apache Kafka, with the POM in `bench/apache-kafka` that fetches it. */
 interface Release {
@@ -127,26 +128,21 @@ function fetchJars(release: Release): string | undefined {
   return hasJars(release) ? undefined : `Maven could not fetch Apache Kafka ${release.version}`;
 }
 
-/**
- * Downloads the jars of a POM in `bench/apache-kafka`. Uses a temporary folder and renames it, so that no other process
- * sees incomplete jars. Returns the reason if it fails.
- */
+/** Downloads the jars of a POM in `bench/apache-kafka`, unless `folder` exists. Returns the reason if it fails. */
 export function fetchMavenJars(pomPath: string, folder: string): string | undefined {
   const pom = join(projectRoot, 'bench', 'apache-kafka', pomPath);
-  const partial = `${folder}-${process.pid}`;
-  mkdirSync(partial, { recursive: true });
-  const goal = 'dependency:copy-dependencies';
-  const result = spawnSync('mvn', ['-q', '-B', '-f', pom, goal, `-DoutputDirectory=${partial}`]);
-  if (result.status === 0 && !existsSync(folder)) renameSync(partial, folder);
-  rmSync(partial, { recursive: true, force: true });
-  if (result.error !== undefined) return 'there is no Maven here to fetch Apache Kafka with';
-  return result.status === 0 ? undefined : `Maven could not fetch the jars of ${pomPath}`;
+  return fillOnce(folder, (partial) => {
+    const goal = ['dependency:copy-dependencies', `-DoutputDirectory=${partial}`];
+    const result = spawnSync('mvn', ['-q', '-B', '-f', pom, ...goal]);
+    if (result.error !== undefined) return 'there is no Maven here to fetch Apache Kafka with';
+    return result.status === 0 ? undefined : `Maven could not fetch the jars of ${pomPath}`;
+  });
 }
 
 /** Returns the directory of Kafka Streams and its dependencies, which Maven fetches on first use. */
 export function fetchStreamsJars(): string {
   const libs = join(projectRoot, '.cache', 'topology-recorder', 'libs');
-  const failure = !existsSync(libs) && fetchMavenJars(join('..', 'kafka-streams', 'pom.xml'), libs);
+  const failure = fetchMavenJars(join('..', 'kafka-streams', 'pom.xml'), libs);
   if (failure) throw new Error(failure);
   return libs;
 }

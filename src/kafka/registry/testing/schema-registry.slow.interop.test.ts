@@ -72,7 +72,7 @@ const numbers = fc.array(fc.nat(10_000), { minLength: 101, maxLength: 101 });
 /** Returns the lines that a program prints with Avro's Java library. */
 function askAvro(program, lines, skip) {
   const jars = join(projectRoot, '.cache', 'avro-1.12.0');
-  const reason = existsSync(jars) ? undefined : fetchMavenJars('avro/pom.xml', jars);
+  const reason = fetchMavenJars('avro/pom.xml', jars);
   skip(reason !== undefined, reason);
   const java = ['-cp', join(jars, '*'), join(import.meta.dirname, program)];
   const options = { input: lines.join('\n'), encoding: 'utf8', maxBuffer: 2 ** 28 };
