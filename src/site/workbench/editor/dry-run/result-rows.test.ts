@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { resultRows } from './result-rows.ts';
+
+const update = (key, punctuationMs, topic = 'counts') => ({
+  topic,
+  key,
+  keyId: key,
+  value: '1',
+  input: 0,
+  punctuationMs,
+});
+const before = [update('tea', 1_000), update('rice', 1_000), update('soup', undefined)];
+const now = [update('tea', 5_000), update('cake', 9_000, 'other')];
+const removedOf = (rows) =>
+  rows.flatMap(({ change, key, punctuationMs }) =>
+    change === 'removed' ? [[key, punctuationMs]] : [],
+  );
+
+test('a removed row stands with its topic’s latest punctuation, unless a record wrote it', () => {
+  expect(removedOf(resultRows(now, before, false))).toEqual([
+    ['rice', 5_000],
+    ['soup', undefined],
+  ]);
+});
+
+test.for([
+  ['among all updates', now, true],
+  ['if its topic is now empty', [], false],
+])('a removed row keeps its own punctuation %s', ([, updates, showsAll]) => {
+  expect(removedOf(resultRows(updates, before, showsAll))).toContainEqual(['rice', 1_000]);
+});
