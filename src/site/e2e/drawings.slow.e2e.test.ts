@@ -39,6 +39,10 @@ test('each live drawing shows the cluster, and waits for a perf test', async () 
   await page.evaluate('lab.catchUp("grace")');
   await shows('windows:sales', /10:00:55 tea ✕ \(迟到，被丢弃\)/);
   await shows('group:sales', /Stable · 1 个成员.*已提交 5 · 积压 0/);
+  await page.evaluate(
+    `lab.perform('grace', [{ restart: 'node ~/sales/Sales.ts', terminal: 'program' }])`,
+  );
+  await shows('windows:sales', /只画程序本次启动以来的记录/);
   await shows('replicas:sales', /高水位 5 · ISR 1/);
   await shows('segments:sales', /1 个日志段.*10:00:55 tea/);
   await shows('transactions:sales', /LSO 5 · 高水位 5/);

@@ -12,6 +12,8 @@ export const en = {
   noTopic: 'The drawing appears when the topic {name} exists.',
   noGroup: 'The drawing appears when a consumer joins the group {name}.',
   noWindows: 'The drawing appears when the application {name} puts a record into a time window.',
+  noWindowsYet:
+    'This shows the records since the program last started. Send one to see its window.',
   noWorker: 'The drawing appears when a Connect worker listens on port 8083 of the machine {name}.',
   unreachable: 'The cluster is not responding, so the drawing may be stale.',
   noBroker: 'Waiting for a broker…',

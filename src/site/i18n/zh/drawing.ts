@@ -13,6 +13,7 @@ export const zh: DrawingTexts = {
   noTopic: '创建主题 {name} 后，这里会画出它。',
   noGroup: '有消费者加入 {name} 组后，这里会画出它。',
   noWindows: '应用 {name} 把记录放进时间窗口后，这里会画出来。',
+  noWindowsYet: '这里只画程序本次启动以来的记录。发一条记录，就能看到它的窗口。',
   noWorker: '机器 {name} 的 8083 端口上有 Connect worker 后，这里会画出它。',
   unreachable: '集群没有响应，图中不是最新状态。',
   noBroker: '正在等待 broker…',

@@ -101,9 +101,8 @@ function WindowsDrawing({ name, title, sandbox, text, isSeen }: Props): VNode {
   const shown = running.length === 0 ? instances.slice(-1) : running;
   const windows = shown.flatMap(({ observation }) => observation.windows);
   if (windows.length === 0) {
-    return (
-      <DrawingView title={title} drawing={undefined} status={fill(text.noWindows, { name })} />
-    );
+    const status = running.length === 0 ? fill(text.noWindows, { name }) : text.noWindowsYet;
+    return <DrawingView title={title} drawing={undefined} status={status} />;
   }
   const status = running.length === 0 ? text.ended : '';
   return <DrawingView title={title} drawing={drawWindows(windows, text)} status={status} />;
