@@ -263,3 +263,32 @@ test('the front tab stays in view when the window narrows to a phone’s', async
     it.getBoundingClientRect().right - it.parentElement.getBoundingClientRect().right;
   await expect.poll(() => tab.evaluate(overhang)).toBeLessThan(1);
 });
+
+test.for(['en', 'zh'])(
+  'on a phone, an edit leaves the dry run’s tab in view (%s)',
+  async (lang) => {
+    const phone = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true };
+    const lesson = `/${lang}/04-streams/04-wordcount-processor/?code=java#clock`;
+    const { page, context } = await site.open(lesson, phone);
+    await page.evaluate(`lab.start().then(() => lab.catchUp('clock'))`);
+    await page
+      .getByRole('button', { name: /^(Open lab|打开实验)/ })
+      .first()
+      .click();
+    await page.evaluate(`lab.showPane('editor')`);
+    await page.locator('.program-buttons[data-running=true]').waitFor();
+    await page.locator('.cm-content').press('Control+End');
+    await page.keyboard.insertText('// an edit');
+    await page.locator('.pane-unsaved').waitFor({ state: 'attached' });
+    const shareInView = (label) => {
+      const { left, right, width } = label.getBoundingClientRect();
+      const row = label.closest('.dv-tabs-container').getBoundingClientRect();
+      return (Math.min(right, row.right) - Math.max(left, row.left)) / width;
+    };
+    for (const tab of ['[data-pane-tab^="file:"]', '[data-pane-tab="dryrun"]'])
+      await expect.poll(() => page.locator(`${tab} b`).evaluate(shareInView)).toBeGreaterThan(0.95);
+    await page.keyboard.type(' goes on');
+    await page.locator('.cm-line', { hasText: '// an edit goes on' }).waitFor();
+    await context.close();
+  },
+);

@@ -122,13 +122,13 @@ export class Dock {
     this.#noteChange();
   }
 
-  /** Adds a tab to the stack of another pane. Unlike `load`, this moves no element. */
-  addTab(id: string, neighbour: string): void {
+  /** Adds a tab to the stack of another pane, by default at its end. Unlike `load`, this moves no element. */
+  addTab(id: string, neighbour: string, index = this.tabsBeside(neighbour).length): void {
     this.#api.addPanel({
       ...panelOf(id, this.#titleOf(this.#pane(id))),
       component: 'pane',
       inactive: true,
-      position: { referencePanel: neighbour, index: this.tabsBeside(neighbour).length },
+      position: { referencePanel: neighbour, index },
     });
   }
 

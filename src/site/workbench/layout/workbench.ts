@@ -113,7 +113,9 @@ export class Workbench {
     const { dock } = this;
     if (dock.isMaximised.value) return;
     this.addTabs([id]);
-    if (dock.tabsBeside(working).includes(id) || !dock.visible.includes(working)) return;
+    if (!dock.visible.includes(working)) return;
+    if (this.isCompact) this.#moveTabAfter(id, working);
+    if (dock.tabsBeside(working).includes(id)) return;
     dock.activate(id);
     dock.activate(working);
   }
@@ -178,6 +180,15 @@ export class Workbench {
     this.#saveLayout(undefined);
     this.#arrange(this.dock.tabs);
     this.show(this.#ofStep);
+  }
+
+  /** A single row of tabs scrolls, so a tab further away would be out of view. */
+  #moveTabAfter(id: string, neighbour: string): void {
+    const { dock } = this;
+    const nextIndex = (): number => dock.tabsBeside(neighbour).indexOf(neighbour) + 1;
+    if (!dock.tabs.includes(id) || dock.tabsBeside(neighbour)[nextIndex()] === id) return;
+    dock.removeTab(id);
+    dock.addTab(id, neighbour, nextIndex());
   }
 
   #saveLayout(layout: Layout | undefined): void {
