@@ -227,3 +227,13 @@ test('a lab has a language once it has work in one, and Undo restores it', async
   await tab.lab.walk('undo');
   expect(tab.lab.state.language).toBe('typescript');
 });
+
+test.for([true, false])(
+  'going back tells whether a program keeps later edits: %s',
+  async (edits) => {
+    const tab = await after(['configure', 'split', 'topic']);
+    if (edits) tab.write(programs.typescript, `${tab.read(programs.typescript)}// later\n`);
+    expect(await tab.startFrom('topic', 'afresh')).toMatchObject({ hasOtherProgram: edits });
+    expect(tab.read(programs.typescript).includes('// later')).toBe(edits);
+  },
+);

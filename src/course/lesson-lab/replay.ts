@@ -47,7 +47,7 @@ export async function replay(lab: PresentLab, checks: StepChecks, how: Replay): 
 /** Runs `work`, and then puts the learner's programs back. They wait in the state, so that a reload does the same. */
 export async function withProgramsAside(
   lab: PresentLab,
-  work: () => Promise<void>,
+  work: () => Promise<unknown>,
   shells: Shells = {},
 ): Promise<void> {
   await lab.ports.learner.whileReplaying(async () => {

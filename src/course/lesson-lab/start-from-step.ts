@@ -35,7 +35,12 @@ export interface StartOptions extends Omit<Keeping, 'spared'> {
   onProgress(route: Route, step?: Step): void;
 }
 
-export interface Arrival extends Outcome, Route {}
+export interface Arrival extends Outcome, Route {
+  /** A program has kept a text that differs from the checkpoint's. Undefined after a replay. */
+  readonly hasOtherProgram?: boolean;
+}
+
+type Followed = Omit<Arrival, keyof Outcome>;
 
 const returnMsMax = 40_000;
 const pollMs = 100;
@@ -68,7 +73,7 @@ export class StartFromStep {
     const { how, signal } = this.#options;
     if (how === 'new-machines') await lab.require({ kind: 'newMachinesSure' });
     const routes = await this.#routes();
-    let route: Route = routes[0] ?? { from: 'present', replayed: [] };
+    let route: Followed = routes[0] ?? { from: 'present', replayed: [] };
     const isThere = route.from === 'present' && route.replayed.length === 0;
     if (isThere && how === 'ahead') return { ...route, isKept: false, replaced: [] };
     // Only a lab on the class's cluster starts afresh on its present machines.
@@ -154,13 +159,12 @@ export class StartFromStep {
     await lab.change({ passed: without(lab.state.passed), aided: without(lab.state.aided) });
   }
 
-  async #firstThatWorks(routes: readonly Route[]): Promise<Route> {
+  async #firstThatWorks(routes: readonly Route[]): Promise<Followed> {
     let failure: unknown;
     for (const route of routes) {
       if (failure !== undefined) await this.#consentTo(route);
       try {
-        await this.#follow(route);
-        return route;
+        return await this.#follow(route);
       } catch (error) {
         if (
           error instanceof Declined ||
@@ -174,7 +178,7 @@ export class StartFromStep {
     throw failure;
   }
 
-  async #follow(route: Route): Promise<void> {
+  async #follow(route: Route): Promise<Followed> {
     const lab = this.#lab;
     const { from, replayed } = route;
     const { signal, onProgress } = this.#options;
@@ -182,7 +186,7 @@ export class StartFromStep {
       this.#checkpoints.skip();
       onProgress(route, step);
     };
-    const travel = async (): Promise<void> => {
+    const travel = async (): Promise<boolean> => {
       const hasOtherProgram = from !== 'present' && (await this.#restore(checkpointOf(route)));
       if (replayed[0]) await this.#rewindPrograms(replayed[0]);
       await replay(lab, this.#checks, {
@@ -199,17 +203,19 @@ export class StartFromStep {
         (await this.#checks.holds(this.#target))
       )
         throw lab.failure({ kind: 'restorePasses' });
+      return hasOtherProgram;
     };
     signal.throwIfAborted();
     this.#checkpoints.skip();
     onProgress(route);
-    if (typeof from === 'object' && replayed.length === 0) await travel();
-    else
-      await withProgramsAside(
-        lab,
-        travel,
-        from === 'new-machines' ? { areNew: true, keepDirectories: true } : {},
-      );
+    if (typeof from === 'object' && replayed.length === 0)
+      return { ...route, hasOtherProgram: await travel() };
+    await withProgramsAside(
+      lab,
+      travel,
+      from === 'new-machines' ? { areNew: true, keepDirectories: true } : {},
+    );
+    return route;
   }
 
   #hasProgramAhead(): boolean {

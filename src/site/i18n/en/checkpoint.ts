@@ -20,6 +20,7 @@ export const en = {
   delete: 'Delete',
   deleteSure: 'Delete “{name}” ({when})? Your running lab does not change.',
   isBack: 'Your lab is back as it was at {when}.',
+  isBackWithOwnCode: 'Your lab is back as it was at {when}, but with your latest code.',
   lacks: 'The newest data of {names} is missing.',
   textsReplaced: 'Replaced: {names}',
   notKept:

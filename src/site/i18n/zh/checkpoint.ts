@@ -20,6 +20,7 @@ export const zh: typeof en = {
   delete: '删除',
   deleteSure: '删除“{name}”（{when}）吗？正在运行的实验不受影响。',
   isBack: '实验已回到 {when} 的状态。',
+  isBackWithOwnCode: '实验已回到 {when} 的状态，代码仍是你最新的版本。',
   lacks: '缺少 {names} 最新写入的数据。',
   textsReplaced: '被替换的文件：{names}',
   notKept:

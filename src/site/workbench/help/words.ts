@@ -61,11 +61,12 @@ export function describeObstacle(obstacle: Obstacle, text: LessonTexts): string 
 }
 
 /** Says in one sentence what *Start from this step* has done. */
-export function describeArrival({ from, replayed, isKept }: Arrival): string {
+export function describeArrival({ from, replayed, isKept, hasOtherProgram }: Arrival): string {
   const count = replayed.length;
   if (from === 'new-machines') return count > 0 ? words.isNewAndReplayed : words.hasNewMachines;
+  const isBack = hasOtherProgram ? words.isBackWithOwnCode : words.isBack;
   if (from !== 'present')
-    return fill(count > 0 ? words.isBackAndReplayed : words.isBack, { when: timeOf(from) });
+    return fill(count > 0 ? words.isBackAndReplayed : isBack, { when: timeOf(from) });
   if (count > 0) return fill(words.hasReplayed, { count });
   return isKept ? words.attemptIsCleared : words.isReady;
 }
