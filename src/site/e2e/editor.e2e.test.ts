@@ -265,7 +265,7 @@ test('the front tab stays in view when the window narrows to a phone’s', async
 });
 
 test.for(['en', 'zh'])(
-  'on a phone, an edit leaves the dry run’s tab in view (%s)',
+  'on a phone, an edit leaves the dry run’s tab in view, and a swipe scrolls the tabs (%s)',
   async (lang) => {
     const phone = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true };
     const lesson = `/${lang}/04-streams/04-wordcount-processor/?code=java#clock`;
@@ -289,6 +289,21 @@ test.for(['en', 'zh'])(
       await expect.poll(() => page.locator(`${tab} b`).evaluate(shareInView)).toBeGreaterThan(0.95);
     await page.keyboard.type(' goes on');
     await page.locator('.cm-line', { hasText: '// an edit goes on' }).waitFor();
+
+    const row = page.locator('.dv-tabs-container');
+    const [order, { x, y }] = [await row.locator('b').allTextContents(), await row.boundingBox()];
+    const scrolled = () => row.evaluate((it) => it.scrollLeft);
+    const before = await scrolled();
+    const input = await context.newCDPSession(page);
+    for (let at = 0; at < 8; at += 1) {
+      await input.send('Input.dispatchTouchEvent', {
+        type: at === 0 ? 'touchStart' : 'touchMove',
+        touchPoints: [{ x: x + 40 + 20 * at, y: y + 20 }],
+      });
+    }
+    await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await expect.poll(scrolled).toBeLessThan(before - 50);
+    expect(await row.locator('b').allTextContents()).toEqual(order);
     await context.close();
   },
 );
