@@ -138,3 +138,16 @@ test('it runs in a container too, and so does a check of the program', async () 
   await expect.poll(notes).toContain('HELLO, KAFKA, HELLO, STREAMS');
   expect((await page.evaluate("lab.check('serde')")).found).toContain('countsAsText');
 });
+
+test('an edit before a guess says why nothing runs, and leaves no value of the old code', async () => {
+  const { page, notes, edit } = await open('04-streams/05-windows/#late');
+  await page.evaluate(`lab.catchUp('late')`);
+  await page.evaluate(`lab.showPane('editor').then(() => lab.showPane('consumer'))`);
+  await expect.poll(async () => (await notes()).join()).toContain('tea');
+  await edit('ofMinutes(1)', 'ofMinutes(5)');
+  await page.getByText('Make this step’s guess first').waitFor();
+  await expect.poll(notes).toEqual([]);
+  await page.keyboard.press('Control+s');
+  await page.getByText('Saved and restarted.').waitFor();
+  await page.close();
+});

@@ -57,6 +57,7 @@ export const workbenchEn = {
   findInFile: 'Find and replace',
   downloadFile: 'Download {name}',
   restartProgram: 'Restart',
+  hasRestarted: 'Saved and restarted.',
   lastOutputs: 'running program, last output of each line:',
   dryrunUse: 'a Streams program’s results as you type',
   dryLabel:
@@ -86,6 +87,7 @@ export const workbenchEn = {
   dryDropped: 'dropped: {what}',
   dryKept: 'kept: {what}',
   dryPunctuation: 'punctuation at {time}',
+  dryNextPunctuation: 'next punctuation, at {time}',
   dryOfRecord: 'while processing a record',
   dryStore: 'Store: {name}',
   dryNothing: 'no output',

@@ -219,9 +219,9 @@ export class Editor {
   }
 
   async #showDryRun(file: OpenFile): Promise<void> {
-    const { program, pane, awaitsGuess } = this.dryRun;
+    const { program, pane } = this.dryRun;
     this.#context.current.value = file;
-    if (program.peek() !== file || pane.peek() === 'seen' || awaitsGuess.peek()) return;
+    if (program.peek() !== file || pane.peek() === 'seen') return;
     await this.#options.openDryRun();
     this.#options.workbench.showBeside('dryrun', file.id);
   }

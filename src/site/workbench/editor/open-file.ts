@@ -155,9 +155,14 @@ export class OpenFile implements FilePlace {
       throw error;
     }
     void labFiles().onSaved(id, bytesOf(text));
-    void runner.saved(this.machine, this.path);
+    const restart = runner.saved(this.machine, this.path);
     await drafts.logSave(this.id, text);
     this.status.value = '';
+    void restart.then((hasRestarted) => {
+      if (!hasRestarted || this.editor.content !== text) return;
+      this.#endsStatusOnEdit = true;
+      this.status.value = words.hasRestarted;
+    });
   }
 
   async #addChecks(context: EditorContext): Promise<void> {

@@ -46,8 +46,8 @@ export class ProgramRunner {
   }
 
   /** Calls `save` while no program runs, because a save restarts a running program. */
-  run(machine: string, path: string, save?: () => Promise<void>): Promise<void> {
-    return this.#restart(path, { machine, ifBusy: 'interrupt', takesFocus: true }, save);
+  async run(machine: string, path: string, save?: () => Promise<void>): Promise<void> {
+    await this.#restart(path, { machine, ifBusy: 'interrupt', takesFocus: true }, save);
   }
 
   /**
@@ -93,22 +93,25 @@ export class ProgramRunner {
       await this.#restart(path, how, save);
   }
 
-  /** Restarts the watched program, if it still runs or has crashed. */
-  async saved(machine: string, savedPath: string): Promise<void> {
+  /** Restarts the watched program, if it still runs or has crashed. Returns whether it has started again. */
+  async saved(machine: string, savedPath: string): Promise<boolean> {
     const path = savedPath.endsWith('.java')
       ? await this.#programOf(machine, savedPath)
       : savedPath;
     const key = `${machine}:${path}`;
     const program = this.#watched.get(machine);
-    if (this.#starting.has(key)) return;
+    if (this.#starting.has(key)) return false;
     const pids = await this.#pids(machine, path);
-    // A process that is seen only now has an unknown text.
-    if (program?.path !== path) return void this.#textsOf(key, pids, '');
+    if (program?.path !== path) {
+      // A process that is seen only now has an unknown text.
+      this.#textsOf(key, pids, '');
+      return false;
+    }
     const isRunning = pids.length > 0;
-    if (!isRunning && !program.hasCrashed) return;
+    if (!isRunning && !program.hasCrashed) return false;
     // Since a crash, the learner may have started something else in the program's terminal.
     const ifBusy = isRunning ? 'interrupt' : 'elsewhere';
-    await this.#restart(path, { machine, ifBusy, takesFocus: false });
+    return await this.#restart(path, { machine, ifBusy, takesFocus: false });
   }
 
   /** Returns the watched program if a Java file is one of its classes, and else that file. */
@@ -124,10 +127,10 @@ export class ProgramRunner {
     path: string,
     how: Omit<TerminalCommand, 'command' | 'terminal'>,
     save?: () => Promise<void>,
-  ): Promise<void> {
+  ): Promise<boolean> {
     const { machine } = how;
     const key = `${machine}:${path}`;
-    if (this.#starting.has(key)) return;
+    if (this.#starting.has(key)) return false;
     this.#starting.add(key);
     this.#watched.set(machine, { path, hasCrashed: false });
     try {
@@ -137,14 +140,15 @@ export class ProgramRunner {
       this.#starting.delete(key);
     }
     // The learner may have pressed Stop meanwhile.
-    if (this.#watched.get(machine)?.path !== path) return;
+    if (this.#watched.get(machine)?.path !== path) return false;
     const command = `${path.endsWith('.java') ? 'java' : 'node'} ${quotedPath(path)}`;
-    await this.#start(path, {
+    const { kind } = await this.#start(path, {
       ...how,
       staysBehind: 'reading',
       terminal: this.#terminalOf(machine),
       command,
     });
+    return kind === 'started';
   }
 
   async #start(path: string, command: TerminalCommand): Promise<RunOutcome> {

@@ -54,7 +54,7 @@ export function useLineNotes(
       const { notes, lossLine } = dryNotesOf(dry, session);
       file.editor.showNotes(notes);
       if (session.isInInput.value) file.editor.showLines(lossLine ? { line: lossLine } : {});
-    } else if (!dry && (real.notes.size === 0 || !isUnsaved)) file.editor.showNotes(real.notes);
+    } else if (!dry) file.editor.showNotes(isUnsaved ? new Map() : real.notes);
   }, [dry ?? real, session.selected.value, session.isInInput.value]);
   if (dry === undefined) return { ...real, source: 'real' };
   return { ...real, source: dry.isStale ? 'stale' : 'dry' };

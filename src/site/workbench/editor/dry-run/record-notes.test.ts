@@ -11,7 +11,7 @@ const words = {
   dryDropped: 'dropped: {what}',
   dryKept: 'kept: {what}',
   dryNothing: '',
-  dryPunctuation: 'at {time}',
+  dryNextPunctuation: 'at {time}',
 };
 const text = api.Serdes.String();
 const properties = {

@@ -6,7 +6,7 @@ import type { WorkbenchTexts } from '../../../i18n/en/workbench.ts';
 import { withPlainWindow } from '../../panes/topology/node-flow.ts';
 import { formatTime } from './input-rows.ts';
 
-type Words = Pick<WorkbenchTexts, 'dryDropped' | 'dryKept' | 'dryNothing' | 'dryPunctuation'>;
+type Words = Pick<WorkbenchTexts, 'dryDropped' | 'dryKept' | 'dryNothing' | 'dryNextPunctuation'>;
 type Value = Caused & Shown;
 
 export interface RecordNote {
@@ -122,7 +122,7 @@ function textOfValues(values: readonly Value[], words: Words): string {
       const list = listOf(own.map(textOf));
       return timeMs === undefined
         ? list
-        : `${fill(words.dryPunctuation, { time: formatTime(timeMs) })} → ${list}`;
+        : `${fill(words.dryNextPunctuation, { time: formatTime(timeMs) })} → ${list}`;
     },
   ).join(' · ');
 }
