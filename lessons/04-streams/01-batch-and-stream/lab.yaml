@@ -119,7 +119,7 @@ steps:
         terminal: program
       - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic busy-visitors --partition 0 --offset earliest --max-messages 1
     undo:
-      - pkill -f Visits.ts; while pgrep -f '^node.*Visits.ts' > /dev/null; do sleep 0.2; done
+      - pkill -f '^(node|java) .*Visits'; while pgrep -f '^(node|java) .*Visits' > /dev/null; do sleep 0.2; done
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic busy-visitors
     ways:
       right:

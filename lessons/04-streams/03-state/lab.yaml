@@ -37,7 +37,7 @@ steps:
       changelog:
         contents: {topic: counter-counts-changelog, values: long, match: '^red\t4$'}
     solution:
-      - pkill -9 -f Counter.ts || true
+      - pkill -9 -f '^(node|java) .*Counter' || true
       - run: node ~/counter/Counter.ts
         terminal: program
         keepsRunning: true
@@ -68,9 +68,9 @@ steps:
       - sed -e "/application.id/s/counter/counter-$(date +%s)/" -e 's/\.to(.*/.to("recounted");/' ~/counter/Counter.ts > ~/counter/Again.ts
       - node ~/counter/Again.ts > ~/counter/again.txt 2>&1 &
     undo:
-      - pkill -f Again.ts; while pgrep -f '^node.*Again.ts' > /dev/null; do sleep 0.2; done
+      - pkill -f '^(node|java) .*Again'; while pgrep -f '^(node|java) .*Again' > /dev/null; do sleep 0.2; done
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic recounted
-      - if ! pgrep -f '^node.*Counter.ts' > /dev/null; then cd ~/counter; node Counter.ts > output.txt 2>&1 & fi
+      - if ! pgrep -f '^(node|java) .*Counter' > /dev/null; then cd ~/counter; node Counter.ts > output.txt 2>&1 & fi
     ways:
       right:
         # With the record cache, the first count that arrives is not 1.
@@ -91,8 +91,8 @@ steps:
             - node ~/counter/Again.ts > ~/counter/again.txt 2>&1 &
         - fails: both
           commands:
-            - pkill -f Counter.ts; while pgrep -f '^node.*Counter.ts' > /dev/null; do sleep 0.2; done
-            - run: pkill -f Counter.ts; while pgrep -f '^node.*Counter.ts' > /dev/null; do sleep 0.2; done
+            - pkill -f '^(node|java) .*Counter'; while pgrep -f '^(node|java) .*Counter' > /dev/null; do sleep 0.2; done
+            - run: pkill -f '^(node|java) .*Counter'; while pgrep -f '^(node|java) .*Counter' > /dev/null; do sleep 0.2; done
               machine: worker2
             - kafka-topics.sh --bootstrap-server worker1:9092 --create --topic recounted
             - "sed \"s/'application.id': .*/'application.id': 'counter-new',/; s/\\.to(.*/.to('recounted');/\" ~/counter/Counter.ts > ~/counter/Again.ts"

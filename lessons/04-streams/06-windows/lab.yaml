@@ -88,7 +88,7 @@ steps:
     ways:
       right:
         - - sed -i 's/ofSizeWithNoGrace(Duration.ofMinutes(1))/ofSizeAndGrace(Duration.ofMinutes(1), Duration.ofMinutes(5)).advanceBy(Duration.ofSeconds(60))/' ~/sales/Sales.ts
-          - pkill -f Sales.ts; while pgrep -f '^node.*Sales.ts' > /dev/null; do sleep 0.2; done; node ~/sales/Sales.ts > ~/sales/output.txt 2>&1 &
+          - pkill -f '^(node|java) .*Sales'; while pgrep -f '^(node|java) .*Sales' > /dev/null; do sleep 0.2; done; node ~/sales/Sales.ts > ~/sales/output.txt 2>&1 &
           - printf '10:05:00 tea\n10:04:30 tea\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
       wrong:
         - fails: limit
@@ -164,7 +164,7 @@ steps:
         h=$(kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic sales --from-beginning --timeout-ms 3000 2> /dev/null | awk -F ':' 'BEGIN {h = 10} h < $1 + 0 {h = $1 + 0} END {print h + 1}'); printf '%s cake\n' $h:00:01 $h:00:02 $h:00:03 $h:30:00 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
       - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic receipts --partition 0 --offset earliest --max-messages 1
     undo:
-      - pkill -f Sales.ts; while pgrep -f '^node.*Sales.ts' > /dev/null; do sleep 0.2; done
+      - pkill -f '^(node|java) .*Sales'; while pgrep -f '^(node|java) .*Sales' > /dev/null; do sleep 0.2; done
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic receipts
     ways:
       right:

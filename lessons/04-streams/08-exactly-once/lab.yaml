@@ -36,7 +36,7 @@ steps:
         end=$(kafka-get-offsets.sh --bootstrap-server worker1:9092 --topic balances | cut -d: -f3)
         printf 'ann,10\nann,10\nann,10\n' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic payments --property parse.key=true --property key.separator=,
         kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic balances --partition 0 --offset $end --max-messages 3
-        pkill -9 -f Payments.ts
+        pkill -9 -f '^(node|java) .*Payments'
       - run: node ~/payments/Payments.ts
         terminal: program
         keepsRunning: true
@@ -62,7 +62,7 @@ steps:
               with: 10_000);
     solution:
       - byHand: edit
-      - pkill -f Payments.ts; while pgrep -f '^node.*Payments.ts' > /dev/null; do sleep 0.2; done
+      - pkill -f '^(node|java) .*Payments'; while pgrep -f '^(node|java) .*Payments' > /dev/null; do sleep 0.2; done
       # The first commit comes ten seconds after the program has joined. If the kill is later, this repeats.
       - |-
         while true; do

@@ -82,7 +82,7 @@ steps:
       - echo 'an elephant is not an ant' | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sentences
       - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic long-words --partition 0 --offset earliest --max-messages 1
     undo:
-      - pkill -f Export.ts; while pgrep -f '^node.*Export.ts' > /dev/null; do sleep 0.2; done
+      - pkill -f '^(node|java) .*Export'; while pgrep -f '^(node|java) .*Export' > /dev/null; do sleep 0.2; done
       - kafka-topics.sh --bootstrap-server worker1:9092 --delete --if-exists --topic long-words
     ways:
       right:

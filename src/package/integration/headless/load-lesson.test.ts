@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lastingEditorsBefore } from '../../../course/lesson-lab/lesson-texts.ts';
+import { offersJava } from '../../../course/model/java-lab.ts';
 import { packageRoot } from '../../server/package-root.ts';
 import { findLessons } from '../course/find-lessons.ts';
 import { inCodeLanguage, loadLesson } from './load-lesson.ts';
@@ -17,3 +18,14 @@ test.for(['typescript', 'java'])(
     expect(revealedBy('serde')).toEqual(['group']);
   },
 );
+
+test('a lesson in both code languages stops a program of either', async () => {
+  const commands = [];
+  for (const source of findLessons(packageRoot, { include: [], languages: ['en'] })) {
+    const { lab } = (await loadLesson(source, 'en', packageRoot)).data;
+    if (offersJava(lab))
+      commands.push(...(JSON.stringify(lab).match(/\b(pkill|pgrep) [^;"]+/g) ?? []));
+  }
+  expect(commands).not.toEqual([]);
+  expect(commands.filter((command) => /\.(ts|java)\b|\^(node|java)/.test(command))).toEqual([]);
+});
