@@ -19,7 +19,7 @@ import type {
   Output,
   OutputExample,
 } from './example.ts';
-import { teachesSomething } from './excerpt.ts';
+import { isJavaNotice, teachesSomething } from './excerpt.ts';
 import { measuredValues } from './measured-values.ts';
 import { comparedRuns, marksColumn, runsAt } from './shown-runs.ts';
 
@@ -201,7 +201,8 @@ class ExampleChooser {
 }
 
 function toOutput({ output, ...run }: RecordedRun): Output {
-  return { ...run, lines: output === '' ? [] : output.split('\n'), marks: [] };
+  const lines = output === '' ? [] : output.split('\n');
+  return { ...run, lines: lines.filter((line) => !isJavaNotice(line)), marks: [] };
 }
 
 /** Returns the id of the first line, which an earlier mark may have given it. */

@@ -64,6 +64,15 @@ test('silence, confirmations, unwanted output and tasks get no example', () => {
   expect(chosen).toMatchObject({ examples: [], problems: [] });
 });
 
+test('an example omits the lab’s notice about Java', () => {
+  const notice = 'The lab has no JVM. It translates this program to JavaScript.';
+  const { examples } = choose(
+    { one: [command, command] },
+    { one: [{}, printed(notice), printed(`${notice}\noffset 0`)] },
+  );
+  expect(examples.map(({ outputs }) => outputs[0].lines)).toEqual([['offset 0']]);
+});
+
 test('another terminal is shown if the step watches it or the text points at it', () => {
   const recording = {
     one: [{}, { ...printed(''), terminals: { 'worker1-2': 'a 1', 'worker1-3': 'log' } }],

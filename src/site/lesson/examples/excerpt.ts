@@ -18,7 +18,6 @@ const confirmations = [
   /^(\S+ +100% .*|\[\d+\] \d+|\^C|>*)$/,
   /^\S+: (Kafka \(pid \d+\) (killed|has shut down|started with \S+)|it is running already)$/,
   /^\S+ +(no Kafka|Kafka \d+ \(\S+\))( ·.*)?$/,
-  /^The lab has no JVM\. It translates/,
 ];
 
 export function isError(line: string): boolean {
@@ -30,6 +29,11 @@ export function isLabHint(line: string): boolean {
   return /^(Nothing listens on|The cluster sent this client to|\S+ is not an address of this) /.test(
     line,
   );
+}
+
+/** Whether this is the notice before a lab's first Java program. It is in the recording's language, and no JVM prints it. */
+export function isJavaNotice(line: string): boolean {
+  return line.startsWith('The lab has no JVM. It translates');
 }
 
 export function teachesSomething({ lines }: Listing): boolean {
