@@ -80,7 +80,7 @@ test.each(['WordCount', 'WordCountProcessor'])(
 
 test('a deprecated method gets a warning, and no repair', () => {
   const { findings } = repairAndConvertJava('TimeWindows.of(Duration.ofDays(1));', lab);
-  const advice = '[deprecation] TimeWindows.of has been deprecated.';
+  const advice = '[deprecation] TimeWindows.of has been deprecated. Kafka 4.4 no longer has it.';
   expect(findings).toMatchObject([{ isWarning: true, advice, repair: undefined }]);
 });
 

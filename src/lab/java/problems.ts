@@ -106,6 +106,10 @@ const advice = {
     zh: '这在 Java 里永远是 false，因为两边的类不同：{}。请比较同一类型的值，例如 Long 和 2L。',
   },
   deprecated: { en: '[deprecation] {} has been deprecated.', zh: '[deprecation] {} 已过时。' },
+  ofKafka4: {
+    en: '{} is in Kafka 4.4, but the lab has the API of 3.8. Use your own JVM: Options > Connect local programs.',
+    zh: 'Kafka 4.4 里有 {}，但实验环境用的是 3.8 的 API。可以通过“选项 > 连接本机程序”使用自己的 JVM。',
+  },
   cannotFind: { en: 'Cannot find symbol: {}.', zh: '找不到符号：{}。' },
   notCalled: {
     en: 'Cannot find symbol: variable {}. It is a method, so it needs parentheses.',
@@ -208,7 +212,12 @@ export interface Repair extends Range {
   readonly insert: string;
 }
 
-const actualType = { en: ' This is {}.', zh: '这里却是 {}。' };
+/** Sentences that follow the advice. */
+const additions = {
+  actualType: { en: ' This is {}.', zh: '这里却是 {}。' },
+  removed: { en: ' Kafka 4.4 no longer has it.', zh: 'Kafka 4.4 里已经没有它了。' },
+  successor: { en: ' Use {}.', zh: '请改用 {}。' },
+} as const;
 
 /** A mistake in the Java, or a part that has no exact conversion. */
 export class Problem extends Error {
@@ -216,8 +225,7 @@ export class Problem extends Error {
   readonly at: number;
   readonly subject: string;
   repair: Repair | undefined;
-  /** The type that stands where `subject` is needed. */
-  #actual = '';
+  readonly #additions = new Map<keyof typeof additions, string>();
 
   constructor(kind: keyof typeof advice, place: Pick<Range, 'from'>, subject = '') {
     super(kind);
@@ -235,16 +243,24 @@ export class Problem extends Error {
     return this;
   }
 
+  /** Names the type that stands where `subject` is needed. */
   found(actual: string): this {
     const shown = withJavaNames(actual);
-    if (shown !== this.subject && !shown.includes('?')) this.#actual = shown.slice(0, 80);
+    return shown === this.subject || shown.includes('?') ? this : this.add('actualType', shown);
+  }
+
+  add(sentence: keyof typeof additions, subject = ''): this {
+    this.#additions.set(sentence, withJavaNames(subject).slice(0, 80));
     return this;
   }
 
   adviceIn(lang: string): string {
     const language = lang.startsWith('zh') ? 'zh' : 'en';
     const text = advice[this.kind][language].replace('{}', () => this.subject).trim();
-    return text + (this.#actual && actualType[language].replace('{}', () => this.#actual));
+    const more = Array.from(this.#additions, ([sentence, subject]) =>
+      additions[sentence][language].replace('{}', () => subject),
+    );
+    return text + more.join('');
   }
 }
 

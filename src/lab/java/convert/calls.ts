@@ -14,7 +14,6 @@ import {
   unknown,
   variablesIn,
 } from '../library/types.ts';
-import { Problem } from '../problems.ts';
 import { checkCreation, checkVisible, isInnerClass, notStatic } from '../rules/access.ts';
 import { lackedOverloads } from '../rules/unknown-names.ts';
 import { Node } from '../syntax/node.ts';
@@ -29,6 +28,7 @@ import { isFunction, takesArguments } from './shapes.ts';
 import {
   checkSerdes,
   checkSink,
+  deprecatedMethod,
   noteTopics,
   typeOfSource,
   unknownMethod,
@@ -128,17 +128,11 @@ function fitsLackedOverload(
   );
 }
 
-function checkAllowed(
-  { node, owner, name }: Call,
-  member: BoundMember,
-  { classes, program }: Scope,
-): void {
+function checkAllowed({ node, owner, name }: Call, member: BoundMember, scope: Scope): void {
+  const { classes, program } = scope;
   if (owner.isClass && !member.isStatic) throw notStatic(node, name, member.declaration);
   checkVisible(member, node);
-  if (member.isDeprecated)
-    program.warnings.push(
-      new Problem('deprecated', node.find('MethodName') ?? node, `${owner.type.name}.${name}`),
-    );
+  if (member.isDeprecated) program.warnings.push(deprecatedMethod(node, owner.type, name, scope));
   const created = name === 'new' && classes.own.get(owner.type.name)?.declaration;
   if (created) checkCreation(created, node);
   const thrown = member.throws?.map((type) => substitute(type, member.bindings)) ?? [];

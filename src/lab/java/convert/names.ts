@@ -12,6 +12,7 @@ import {
   notStatic,
 } from '../rules/access.ts';
 import { followVariable } from '../rules/flow.ts';
+import { isAddedMember } from '../rules/kafka-4.ts';
 import type { Node } from '../syntax/node.ts';
 import { baseOf } from './base-classes.ts';
 import { known } from './coercions.ts';
@@ -184,6 +185,7 @@ function unknownField(
   const { text: name, to } = place;
   if (classes.onlyRuns(type, name) && !method)
     return new Problem('onlyRuns', place, `${type.name}.${name}`);
+  if (isAddedMember(type.name, name)) return new Problem('ofKafka4', place, `${type.name}.${name}`);
   if (classes.mayLack(type, name) && !method)
     return new Problem('unknownName', place, `${type.name}.${name}`);
   if (method === undefined) return new Problem('cannotFind', place, `${type.name}.${name}`);

@@ -3,6 +3,7 @@ import { library } from '../library/library.ts';
 import { parameterList } from '../library/signature.ts';
 import { agree, inJava, type Type, typeOf } from '../library/types.ts';
 import { Problem } from '../problems.ts';
+import { isAddedMember, isRemovedMethod } from '../rules/kafka-4.ts';
 import type { Node } from '../syntax/node.ts';
 import type { Scope } from './scope.ts';
 import { isFunction } from './shapes.ts';
@@ -142,6 +143,28 @@ function wrongDefaultSerde(source: Node, declared: readonly Type[], actual: stri
   return problem.repairedBy(end, `, org.apache.kafka.streams.kstream.Consumed.with(${serdes})`);
 }
 
+/** Warns of a deprecated method, and names the overload that has replaced it. */
+export function deprecatedMethod(
+  call: Node,
+  owner: Type,
+  name: string,
+  { classes }: Scope,
+): Problem {
+  const problem = new Problem(
+    'deprecated',
+    call.find('MethodName') ?? call,
+    `${owner.name}.${name}`,
+  );
+  if (isRemovedMethod(owner.name, name)) problem.add('removed');
+  const successor = classes
+    .membersOf(owner, name)
+    .find(({ isDeprecated, leastArgs }) => !isDeprecated && leastArgs === call.args.length);
+  // A lambda's type has no name that would tell the two overloads apart.
+  return successor?.parameters.every((each) => !classes.signatureOf(each))
+    ? problem.add('successor', name + parameterList(successor))
+    : problem;
+}
+
 /** Explains a call that the library lacks, with a repair for the well-known cases. */
 export function unknownMethod(call: Node, owner: Type, name: string, { classes }: Scope): Problem {
   const method = `${owner.name}.${name}`;
@@ -155,6 +178,8 @@ export function unknownMethod(call: Node, owner: Type, name: string, { classes }
   const subject = name === 'new' ? `new ${owner.name}` : method;
   if (counts.some((count) => classes.onlyRuns(owner, name, count)))
     return new Problem('onlyRuns', place, subject);
+  if (counts.some((count) => isAddedMember(owner.name, `${name}/${count}`)))
+    return new Problem('ofKafka4', place, subject);
   if (counts.some((count) => classes.mayLack(owner, `${name}/${count}`)))
     return new Problem('unknownMethod', place, subject);
   const overload = classes

@@ -2,6 +2,7 @@
 import recorded from '../library/lacking.json' with { type: 'json' };
 import { Problem } from '../problems.ts';
 import type { Node } from '../syntax/node.ts';
+import { isAddedClass } from './kafka-4.ts';
 
 type Lists = Readonly<Record<string, string>>;
 
@@ -18,6 +19,7 @@ const has = (list: string | undefined, word: string): boolean =>
 export function unknownName(place: Node, name: string, imports: readonly string[]): Problem {
   const interfaces = place.enclosing('Program')?.descendants('InterfaceDeclaration');
   if (interfaces?.some((each) => each.name === name)) return new Problem('unsupported', place);
+  if (isAddedClass(name, imports)) return new Problem('ofKafka4', place, name);
   const isClass = /^[A-Z]/.test(name);
   const mayProvide = (path: string): boolean => {
     if (!path.endsWith('.*')) return path.endsWith(`.${name}`);

@@ -3,7 +3,7 @@ import java.net.URI;
 import java.nio.file.*;
 import java.util.*;
 
-/** Prints a line for each argument: a package's public classes, or a class's superclass and public members. */
+/** Prints a line for each argument: a package's public classes, or a class's superclass and public members. A missing class gets an empty line. */
 public class JavaMembers {
   public static void main(String[] names) throws Exception {
     List<Path> roots = new ArrayList<>(List.of(Path.of(URI.create("jrt:/java.base"))));
@@ -11,7 +11,11 @@ public class JavaMembers {
       roots.add(FileSystems.newFileSystem(Path.of(jar)).getPath("/"));
     for (String name : names) {
       boolean isPackage = name.equals(name.toLowerCase());
-      System.out.println(String.join(" ", isPackage ? classesOf(name, roots) : membersOf(load(name))));
+      try {
+        System.out.println(String.join(" ", isPackage ? classesOf(name, roots) : membersOf(load(name))));
+      } catch (ClassNotFoundException missing) {
+        System.out.println();
+      }
     }
   }
 

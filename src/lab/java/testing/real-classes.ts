@@ -1,4 +1,4 @@
-// The real classes behind the library's tables, from JDK 17 and Kafka 3.8.0's jars.
+// The real classes behind the library's tables, from JDK 17 and Kafka's jars. By default, they are those of 3.8.0.
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fetchStreamsJars } from '../../../testing/processes/apache-kafka.ts';
@@ -23,9 +23,12 @@ export const classPath = new ClassPath(new ImportScope(), true);
 export const isRecorded = (from: string): boolean => !/log4j|commons/.test(from);
 
 /** Returns the words of JavaMembers.java for each package or class. */
-export function ask(names: readonly string[]): readonly (readonly string[])[] {
+export function ask(
+  names: readonly string[],
+  jars: string = join(fetchStreamsJars(), '*'),
+): readonly (readonly string[])[] {
   const source = join(import.meta.dirname, 'JavaMembers.java');
-  const args = ['-cp', join(fetchStreamsJars(), '*'), source, ...names];
+  const args = ['-cp', jars, source, ...names];
   return execFileSync('java', args, { encoding: 'utf8', maxBuffer: 1 << 26 })
     .split('\n')
     .map((line) => line.match(/\S+/g) ?? []);
@@ -38,12 +41,15 @@ function idOf(qualified: string): string {
 }
 
 /** By their names in the tables: the members of the library's classes in Java. */
-export function readRealClasses(): ReadonlyMap<string, readonly RealMember[]> {
+export function readRealClasses(jars?: string): ReadonlyMap<string, readonly RealMember[]> {
   const ofJavaLang = ask(['java.lang'])[0]!.map((name) => ({ name, id: name, from: 'java.lang' }));
   const known = [...ofJavaLang, ...importable].filter(
     ({ id, from }) => classPath.library.has(id) && isRecorded(from),
   );
-  const lines = ask(known.map(({ name, from }) => `${from}.${name}`));
+  const lines = ask(
+    known.map(({ name, from }) => `${from}.${name}`),
+    jars,
+  );
   const listOf = (text = '') => text.split(',').filter(Boolean).map(idOf);
   const read = (word: string): RealMember => {
     const [name = '', parameters, result = '', thrown, flags = ''] = word.split(':');
