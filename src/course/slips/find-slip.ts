@@ -5,6 +5,7 @@ import { ReadError } from '../model/checks/verdict.ts';
 import type { LessonFiles } from '../model/lesson-files.ts';
 import type { ListedFile } from '../model/machine-files.ts';
 import { nearName, topicNotNamed } from './edited-names.ts';
+import { lessonWordsOf } from './lesson-words.ts';
 import { nearGroup, nearSubject, nearTopic, otherTopic } from './near-names.ts';
 import { notRepeated, notRestarted, notSent, notUsed } from './not-in-effect.ts';
 import { nearKey, repairedTooLate, swapped, withoutKeys } from './records.ts';
@@ -31,7 +32,7 @@ export async function describeSlip(failure: Failure): Promise<string | undefined
   const { views, bootstrapServers, machines, words = englishWords } = facts.reader;
   const slip = await findSlip({
     ...facts,
-    lessonWords: wordsIn([lab.start, lab.steps, lessonFiles]),
+    lessonWords: lessonWordsOf(lab, lessonFiles),
     asked: (failed && lastAsked.get(failed)) ?? nothingAsked(),
     ownFiles: files.filter(({ writer, isFromBoot }) => writer === 'learner' && !isFromBoot),
     sinceMs: before.sinceMs,
@@ -41,14 +42,6 @@ export async function describeSlip(failure: Failure): Promise<string | undefined
   const { open, inTwin } = before;
   if (open) return withValues(words.slipEarlierStep, [open.title]);
   return inTwin && withValues(words.slipOtherLanguage, [inTwin.step.title, inTwin.file]);
-}
-
-function wordsIn(data: object): ReadonlySet<string> {
-  return new Set(
-    JSON.stringify(data)
-      .replaceAll(/\\[nt]/g, ' ')
-      .match(/[\w.-]+/g),
-  );
 }
 
 async function findSlip(scene: Scene): Promise<Slip | undefined> {
