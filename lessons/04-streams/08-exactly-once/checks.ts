@@ -10,8 +10,12 @@ export async function annHasTooMuch(lab: Lab) {
 
 export async function bobIsExact(lab: Lab) {
   const account = await readAccount(lab, 'bob');
-  if (account.balance < account.paid) return wait('uncommitted', account, recoveryMs);
-  return passIf(account.paid > 0 && account.balance === account.paid, 'account', account);
+  if (account.balance > account.paid) return fail('counted-twice', account);
+  // A balance that is too high can equal the sum with payments that are still to be added.
+  const isBehind = (await lab.kafka.positions('payments', 'payments')).some(({ lag }) => lag > 0);
+  if (account.balance < account.paid || (account.paid > 0 && isBehind))
+    return wait('uncommitted', account, recoveryMs);
+  return passIf(account.paid > 0, 'account', account);
 }
 
 export async function usesTransactions(lab: Lab) {

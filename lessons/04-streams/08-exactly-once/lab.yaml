@@ -73,6 +73,16 @@ steps:
       - run: node ~/payments/Payments.ts
         terminal: program
         keepsRunning: true
+    undo:
+      # A payment that was counted twice stays in the balance, so all accounts start again.
+      - |-
+        if kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic payments --partition 0 --offset 0 --timeout-ms 1000 --property print.key=true 2> /dev/null | grep -q ^bob; then
+          pkill -9 -f '^(node|java) .*Payments'
+          kafka-streams-application-reset.sh --bootstrap-server worker1:9092 --application-id payments --force
+          rm -rf /tmp/kafka-streams/payments
+          kafka-topics.sh --bootstrap-server worker1:9092 --delete --topic 'payments|balances'
+          for topic in payments balances; do kafka-topics.sh --bootstrap-server worker1:9092 --create --if-not-exists --topic $topic; done
+        fi
   task:
     show: ['transactions:balances', producer]
     results: [~/bob.txt]

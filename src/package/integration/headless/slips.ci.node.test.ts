@@ -185,6 +185,16 @@ test('a step that was left out is named, and so is a nearly right tool', async (
   );
 });
 
+test('a topic is misspelled although the lesson has that word in its text and code', async (context) => {
+  const { lab, slipIn } = await start('00-start/02-producer', context);
+  const { steps } = lessons.find(({ data }) => data.id === '00-start/02-producer').data.lab;
+  for (const { id } of steps.slice(0, -1)) await lab.solve(id).then(() => lab.check(id));
+  await lab.exec(
+    `sed -i "s/key: city/key: user/; s/'visits'/'visit'/" ~/shop/Visits.ts; node ~/shop/Visits.ts`,
+  );
+  expect(await slipIn('task')).toContain('used the topic visit, and this step needs visits');
+});
+
 test('a name that is corrected after the commit comes too late', async (context) => {
   const { lab, slipIn } = await start('00-start/06-bad-records', context);
   const { steps } = lessons.find(({ data }) => data.id === '00-start/06-bad-records').data.lab;
@@ -258,3 +268,19 @@ test('a subject without its ending is named', async (context) => {
     'used the subject sales, and this step needs sales-value',
   );
 });
+
+test('payments that were counted twice never pass, and the solution starts the accounts again', async (context) => {
+  const { lab } = await start('04-streams/07-exactly-once', context);
+  for (const id of ['pay', 'crash']) await lab.solve(id).then(() => lab.check(id));
+  const run = 'node ~/payments/Payments.ts > /dev/null 2>&1 &';
+  await lab.exec(`bash ~/payments/pay-and-crash.sh; ${run}`);
+  const found = async () => JSON.stringify(await lab.check('exactly', { isPatient: false }));
+  await expect.poll(found, { timeout: 60_000 }).toContain('bob has 60 yuan, and has paid 30');
+
+  const bobPays = `printf 'bob,10\\n%.0s' 1 2 3 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic payments --property parse.key=true --property key.separator=,`;
+  await lab.exec(`pkill -9 -f '^node .*Payments'; ${bobPays}`);
+  expect(await found()).toContain('is 60 of 60 yuan');
+
+  await lab.solve('exactly');
+  expect(JSON.stringify(await lab.check('exactly'))).toMatch(/"passed":true.*bob is 30 yuan/);
+}, 180_000);
