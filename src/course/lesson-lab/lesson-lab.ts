@@ -71,6 +71,10 @@ export class LessonLab {
     return this.#lab.state;
   }
 
+  get hasSwitchedLanguage(): boolean {
+    return this.#lab.hasSwitchedLanguage;
+  }
+
   /** Takes over machines that the host has booted, and finishes what a reload has interrupted. */
   open(opening: Opening): Promise<void> {
     this.#checkpoints.reset();

@@ -54,6 +54,7 @@ export async function openLab(
   await finishHelp(lab);
   if (!offersJava(lab.lesson.lab)) return;
   const language = lab.state.language ?? (await languageOfWork(lab));
+  lab.hasSwitchedLanguage = Boolean(isLanguageChosen && language && language !== lab.language);
   await lab.change({ language: language && isLanguageChosen ? lab.language : language });
 }
 

@@ -28,6 +28,8 @@ export class PresentLab {
   readonly passedAtMs = new Map<string, number>();
   /** Called when the facts of files have changed. */
   readonly factListeners = new Set<() => void>();
+  /** The learner has opened these machines in another code language than that of their work. */
+  hasSwitchedLanguage = false;
   #state = newLab;
 
   constructor(ports: LabPorts) {

@@ -273,6 +273,7 @@ test('after a switch to Java, a failed check names the edit that stayed in TypeS
   await page.locator('.code-language button[value="java"]').first().click();
   await page.waitForURL(/code=java/);
   await page.evaluate('lab.start()');
+  await page.getByText('你的修改仍留在 TypeScript 文件里').waitFor();
   await exec(page, `${topics} --alter --topic orders --partitions 4 && java ~/shop/Orders.java`);
   await page.evaluate("document.getElementById('more').scrollIntoView({ behavior: 'instant' })");
   await press('check');

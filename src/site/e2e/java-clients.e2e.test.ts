@@ -98,3 +98,15 @@ test('a thread that never blocks is reported with the threads that it starves', 
   const { stderr, exitCode } = await exec(page, 'java ~/Spin.java');
   expect([stderr, exitCode]).toEqual([expect.stringMatching(/"main".*"worker".*Spin\.java:5/s), 1]);
 });
+
+test('an exception of Kafka gets the advice that the tools give', async () => {
+  const { page, context } = await site.open(`${site.insecureOrigin}/en/playground/`);
+  onTestFinished(() => context.close());
+  const java = example('OrderConsumer').replace(
+    /^ *(\w+)\.put\(/m,
+    '$1.put("group.protocol", "consumer");\n$&',
+  );
+  await page.getByLabel('Run your own Java').fill(java);
+  await page.locator('.program-switch:visible', { hasText: 'Run' }).click();
+  await shows(page, 'worker1-3', 'group.protocol=consumer needs brokers');
+});

@@ -4,7 +4,9 @@ import { runtimeModule } from '../../java/convert/program.ts';
 import * as api from '../../java/runtime/api.ts';
 import { Jvm } from '../../java/runtime/jvm.ts';
 import type { JvmHost } from '../../java/runtime/jvm-host.ts';
+import { asAdvice } from '../../shell/as-advice.ts';
 import { isDryRun } from '../programs/dry-run-protocol.ts';
+import { hintForError } from '../programs/error-hints.ts';
 import { theProcess } from './node-process.ts';
 import { programStack } from './program-frames.ts';
 import { nodeRuntime } from './runtime.ts';
@@ -46,6 +48,7 @@ function labHost(lang: string): JvmHost {
   const scheduler = isDry ? dryRunScheduler() : context.scheduler;
   // The threads decide when the process ends, whatever they wait for.
   const running = handles.acquire();
+  const adviceAfter = adviser();
   return {
     ports: { network, clock, scheduler, random, codecs: portableCodecs(compression) },
     files,
@@ -54,7 +57,7 @@ function labHost(lang: string): JvmHost {
     lang,
     // In a dry run, standard input carries the editor's requests.
     readInput: () => (isDry ? Promise.resolve(null) : context.stdin.read()),
-    writeError: (text) => void process.stderr.write(text),
+    writeError: (text) => void process.stderr.write(text + adviceAfter(text)),
     framesOf,
     onUncaught: isDry ? (error) => void Promise.reject(error) : undefined,
     onShutdownSignal: (handle) => {
@@ -72,6 +75,20 @@ function labHost(lang: string): JvmHost {
       if (process.stdout.writableLength <= flushedBytes) process.exit(code);
       else process.stdout.write('', () => process.exit(code));
     },
+  };
+}
+
+/** The result returns the advice that Kafka's tools give for the exception in a stack trace, each advice once. */
+function adviser(): (text: string) => string {
+  const { start, stderr, env } = nodeRuntime().context;
+  const given = new Set(['']);
+  return (text) => {
+    if (start.hidesCauses || !stderr.isTerminal || !/^[\w.]+Exception: /.test(text)) return '';
+    // The advice for other exceptions, such as a missing file, is about tutorials.
+    const hint = text.includes('org.apache.kafka.') ? hintForError(text, env) : '';
+    if (given.has(hint)) return '';
+    given.add(hint);
+    return asAdvice(hint, stderr, env);
   };
 }
 

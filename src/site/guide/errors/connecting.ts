@@ -143,6 +143,11 @@ export const connectingErrors: readonly KnownError[] = [
     zh: '这个节点不支持客户端需要的请求。要么 broker 版本太旧，要么连的是 controller 的端口，而不是 broker 的端口。',
   },
   {
+    ...adviceOn('consumer-protocol'),
+    name: 'UnsupportedVersionException',
+    messages: ['The node does not support CONSUMER_GROUP_HEARTBEAT'],
+  },
+  {
     id: 'class-not-found',
     name: 'ConfigException',
     messages: ['Class … could not be found.'],

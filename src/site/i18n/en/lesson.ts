@@ -192,6 +192,8 @@ export const en = {
   openInPreview: 'Open in the preview',
   restored:
     'Your files from {when} were restored. The cluster is new, so it has none of your topics.',
+  languageSwitched:
+    'Your edits stay in the {other} files, so repeat those that you need in {language}. A running {other} program goes on until you stop it.',
   labIsBack: 'Your machines are back as they were on {when}. Kafka needs a few seconds to start.',
   partitionsNotBack:
     'The browser could not keep the newest data of these partitions or files: {partitions}.',

@@ -193,6 +193,8 @@ export const zh: LessonTexts = {
   inJava: '同样的程序，用 Java 写',
   openInPreview: '在预览中打开',
   restored: '已恢复你在 {when} 的文件。集群是新的：主题不保留。',
+  languageSwitched:
+    '你的修改仍留在 {other} 文件里，需要的话请在 {language} 文件里再改一遍。正在运行的 {other} 程序会继续运行，直到你停掉它。',
   labIsBack: '你的机器已恢复到 {when} 的样子。Kafka 需要几秒钟重新启动。',
   partitionsNotBack: '浏览器没能保存 {partitions} 最新写入的数据。',
   takeOther: '改用 {when} 的机器',

@@ -1,3 +1,4 @@
+import { isInJava } from '../../../course/model/java-lab.ts';
 import type { LessonProgress } from '../../../course/model/progress.ts';
 import type { ListedLab } from '../../../lab/runtime/storage/storage-ports.ts';
 import { fill } from '../../../ui/translate.ts';
@@ -38,12 +39,19 @@ export function sayWhatIsBack(
         run: () => switchTo(id),
       })),
     ];
-    const back = fill(text.labIsBack, { when: date(restored.savedAtMs) });
+    const { hasSwitchedLanguage } = app.lessonLab;
+    const [language, other] = isInJava(lesson.lab)
+      ? ['Java', 'TypeScript']
+      : ['TypeScript', 'Java'];
+    const back = hasSwitchedLanguage
+      ? fill(text.languageSwitched, { language, other })
+      : fill(text.labIsBack, { when: date(restored.savedAtMs) });
     const partitions = restored.tooLarge.join(', ');
     const emptied = partitions === '' ? '' : ` ${fill(text.partitionsNotBack, { partitions })}`;
     const hide = notes.show({ text: back + emptied, actions });
-    // Lost records and the choice of another lab wait for the learner's answer.
-    if (emptied === '' && others.length === 0) hideWhenKafkaIsUp(app, hide).catch(() => undefined);
+    // Lost records, a switch of language and the choice of another lab wait for the learner's answer.
+    if (emptied === '' && !hasSwitchedLanguage && others.length === 0)
+      hideWhenKafkaIsUp(app, hide).catch(() => undefined);
   } else if (lesson.lab.steps.some(({ id }) => Object.hasOwn(progress.passedAtMs, id))) {
     const start = (): void => {
       const step = document.querySelector('lesson-step[data-current]')?.getAttribute('data-step');
