@@ -34,6 +34,7 @@ import { keepCursorInView } from './keep-cursor.ts';
 import { type LineNotes, notesField, setNotes } from './line-notes.ts';
 import { findLines, type LineRange, markedLinesField, markLines } from './marked-lines.ts';
 import { findLogic } from './program-parts.ts';
+import { unbrokenIndent } from './unbroken-indent.ts';
 
 const lineHeightPx = 18;
 /** On a small laptop, a range of so many lines leaves no room for a margin. */
@@ -240,6 +241,7 @@ export class CodeEditor {
       this.#keys.of([]),
       lineNumbers(),
       EditorView.lineWrapping,
+      unbrokenIndent,
       history(),
       drawSelection(),
       closeBrackets(),
