@@ -66,8 +66,8 @@ const hints: readonly (Readonly<Record<HintLanguage, string>> & { readonly tools
   },
   {
     tools: /^(javac|mvnw?|gradlew?)$/,
-    en: `The lab has no JVM. A Streams program needs no build: java WordCount.java. Run other Java ${viaBridge.en}`,
-    zh: `实验环境没有 JVM。Streams 程序不用构建，直接运行即可：java WordCount.java。其他 Java 程序请${viaBridge.zh}`,
+    en: `The lab needs no build. Run the source file, as in: java MyProducer.java. Run a program with other libraries ${viaBridge.en}`,
+    zh: `实验环境不用构建，直接运行源文件即可，例如：java MyProducer.java。用到其他库的程序请${viaBridge.zh}`,
   },
   {
     tools: /^(brew|snap|rpm|dpkg|add-apt-repository|amazon-linux-extras)$/,
