@@ -33,6 +33,7 @@ steps:
     checks:
       committed:
         committed: {group: perf, topic: test, atLeast: 150000}
+        withinMs: 1000
     solution:
       - kafka-consumer-perf-test.sh --bootstrap-server worker1:9092 --topic test --messages 150000 --group perf
   fetch:
@@ -41,6 +42,7 @@ steps:
     checks:
       committed:
         committed: {group: perf-small, topic: test, atLeast: 150000}
+        withinMs: 1000
     solution: text
   load:
     show: [performance, worker1]

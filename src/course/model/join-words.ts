@@ -87,12 +87,18 @@ function mistakeOf(check: WrittenCheck | undefined, says = ''): Pick<Check, 'mis
 const propagationMs = 1000;
 /** A restarted program writes only after its group has dropped the old member. */
 const restartMs = 12_000;
+/** A new group forms in three seconds, and a running consumer commits every five. */
+const autoCommitMs = 10_000;
+
+function usualMsOf(check: object): number {
+  if ('contents' in check) return restartMs;
+  return 'committed' in check ? autoCommitMs : propagationMs;
+}
 
 function toProbe(check: WrittenCheck): Probe & Pick<Check, 'onlyOnCheck'> {
   if (isProbe(check)) return 'program' in check ? { ...check, onlyOnCheck: true } : check;
   if (isCode(check)) return check.onlyOnCheck ? check : { withinMs: propagationMs, ...check };
-  const usualMs = 'contents' in check ? restartMs : propagationMs;
-  const { machine, withinMs = usualMs, onlyOnCheck, ...named } = check;
+  const { machine, withinMs = usualMsOf(check), onlyOnCheck, ...named } = check;
   return { named: named as NamedCheck, machine, withinMs, onlyOnCheck };
 }
 
