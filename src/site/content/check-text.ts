@@ -103,16 +103,40 @@ function stepAt(text: string, offset: number): string {
   return tags.at(-1)?.[1] ?? '';
 }
 
+/** Says so if the text has its steps in another order than `lab.yaml`, which numbers them. */
+export function misplacedStep(
+  text: string,
+  lab: LabFile,
+): Readonly<Record<'id' | 'message', string>> | undefined {
+  const ids = Object.keys(lab.steps);
+  const tags = [...text.matchAll(/^[ \t]*<Step\s+id=\W+([\w-]+)/gm)].filter(({ 1: id = '' }) =>
+    ids.includes(id),
+  );
+  for (const [at, { 1: id = '' }] of tags.entries()) {
+    const next = tags[at + 1]?.[1] ?? id;
+    if (ids.indexOf(next) < ids.indexOf(id))
+      return {
+        id,
+        message: `the text has this step before ${next}, and lab.yaml after it. Give both the same order`,
+      };
+  }
+  return undefined;
+}
+
 function* unplacedHandwork(text: string, lab: LabFile): Generator<TextMistake> {
   const placed = [...text.matchAll(/<ByHand\s+id=\W+([\w-]+)/g)].map(
     ({ 1: id, index }) => `${stepAt(text, index)} ${id}`,
   );
-  for (const [step, { byHand = {} }] of Object.entries(lab.steps))
+  for (const [step, { byHand = {} }] of Object.entries(lab.steps)) {
+    const offset = text.search(`<Step\\s+id=\\W+${step}['"]`);
+    // A missing step has its own message.
+    if (offset < 0) continue;
     for (const id of Object.keys(byHand).filter((each) => !placed.includes(`${step} ${each}`)))
       yield {
-        offset: text.search(`<Step\\s+id=\\W+${step}['"]`),
+        offset,
         message: `lab.yaml has handwork for this step. Put <ByHand id="${id}" /> where the learner does it`,
       };
+  }
 }
 
 function* problemsOf(
@@ -154,6 +178,8 @@ function* problemsWithLab(
   stepId: string,
 ): Generator<string> {
   yield* placeProblems(component, given.get('machine'), given.get('terminal'), lab);
+  // The ids inside an unknown step cannot be judged.
+  if (component !== 'Step' && stepId !== '' && !Object.hasOwn(lab.steps, stepId)) return;
   const { checks, byHand = {} } = lab.steps[stepId] ?? {};
   const withIds =
     { Step: lab.steps, ByHand: byHand, Measured: lab.measured ?? {} }[component] ?? lab.predictions;

@@ -34,6 +34,10 @@ export async function readFiles(
   }
   const own = await readOverlay(join(root, directoryOf(root, id), '_files'));
   const unknown = Object.keys(own).find((machine) => machine !== '*' && !known.includes(machine));
+  if (unknown !== undefined && own[unknown]?.['/'] !== undefined)
+    throw new AuthorError(
+      `${directoryOf(root, id)}/_files/${unknown}: a file’s path names its machine and its place there. Move it to _files/all/home/learner/${unknown}`,
+    );
   if (unknown !== undefined) {
     throw new AuthorError(
       `${directoryOf(root, id)}/_files: ${unknownName('machine', unknown, [...known, 'all'])}`,

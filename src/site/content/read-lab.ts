@@ -64,7 +64,12 @@ const bytesPerMinute = 1000;
 /** Returns the `lab.yaml` of a lesson that is only text and has none: the time to read it. */
 function impliedLab(directory: string): string | undefined {
   const names = existsSync(directory) ? readdirSync(directory) : [];
-  if (names.some((name) => /^lab\.ya?ml$/.test(name))) return undefined;
+  if (existsSync(join(directory, 'lab.yaml'))) return undefined;
+  const misnamed = names.find((name) => /^lab\.ya?ml(\.txt)?$/i.test(name));
+  if (misnamed)
+    throw new AuthorError(
+      `${relative('', join(directory, misnamed))}: rename this file to lab.yaml`,
+    );
   const texts = names
     .filter((name) => name.endsWith('.mdx') && !isStray(name))
     .map((name) => readFileSync(join(directory, name)));
@@ -87,10 +92,10 @@ export function readWords(
   parse: ParseMdx,
   { onSlips }: Tolerance = {},
 ): { title: string; description: string; draft: boolean; lab: LabSettings } {
-  const file = new YamlFile(path);
   // Mistakes in the front matter and in components have better messages than the parser's.
   const inBody = mistakesOfText(path, lab);
   onSlips?.(inBody);
+  const file = new YamlFile(path);
   const words = file.parse(lessonWordsSchema, onSlips);
   refuseMistakes([...file.describe(mistakesInIds(lab, words)), ...(onSlips ? [] : inBody)]);
   return { ...words, lab: joinLab(lab, words, (step) => solutionInText(path, step, lab, parse)) };

@@ -73,40 +73,56 @@ function withMeantKeys(value: unknown, mistakes: readonly Mistake[], path: KeyPa
   );
 }
 
+const quotingAdvice: Readonly<Record<string, string>> = {
+  BLOCK_AS_IMPLICIT_KEY: '. Quote a string that contains a colon.',
+  BAD_SCALAR_START: '. Quote a string that begins with this character.',
+};
+
+/** Quotes the rest of the line from `offset`, if that is a key's value or a list's item. */
+function withQuotes(yaml: string, offset: number): string | undefined {
+  const [before, after] = [yaml.slice(0, offset), yaml.slice(offset)];
+  const isValue = /(^|\n)[ -]*(- |[\w-]+: +)$/.test(before) && /^[^'"\n]/.test(after);
+  return isValue ? before + after.replace(/.*/, (value) => JSON.stringify(value)) : undefined;
+}
+
 /** An author's YAML, JSON or MDX front matter. Every mistake is an AuthorError with file and line. */
 export class YamlFile {
   readonly #path: string;
   readonly #lines: LineCounter;
   readonly #document: Document;
+  /** The strings that lack their quotes. They are read as they were meant. */
+  readonly #unquoted: string[] = [];
 
   /** `content` stands for a file that may be missing. */
   constructor(path: string, content?: string) {
     this.#path = relative('', path);
     const text = content ?? this.#read();
-    const yaml = path.endsWith('.mdx') ? (/^---\s*\n.*?\n(?=---)/s.exec(text)?.[0] ?? '') : text;
-    const { document, lines } = parseOnce(path, yaml);
-    this.#document = document;
-    this.#lines = lines;
-    const [error] = this.#document.errors;
-    if (error === undefined) return;
-    const wide = /^ *[\w-]+：|^ *[\u3000\u00a0]/m.exec(yaml);
-    if (wide !== null)
-      throw this.#errorAt(wide.index, 'a full-width colon or space; type it in English mode');
-    const advice =
-      error.code === 'BLOCK_AS_IMPLICIT_KEY' ? '. Quote a string that contains a colon.' : '';
-    throw this.#errorAt(error.pos[0], error.message + advice);
+    let yaml = path.endsWith('.mdx') ? (/^---\s*\n.*?\n(?=---)/s.exec(text)?.[0] ?? '') : text;
+    for (;;) {
+      ({ document: this.#document, lines: this.#lines } = parseOnce(path, yaml));
+      const [error] = this.#document.errors;
+      if (error === undefined) return;
+      const wide = /^ *[\w-]+：|^ *[\u3000\u00a0]/m.exec(yaml);
+      const { message } = wide
+        ? this.#errorAt(wide.index, 'a full-width colon or space; type it in English mode')
+        : this.#errorAt(error.pos[0], error.message + (quotingAdvice[error.code] ?? ''));
+      const mended = !wide && error.code in quotingAdvice && withQuotes(yaml, error.pos[0]);
+      if (!mended) throw new AuthorError([...this.#unquoted, message].join('\n'));
+      this.#unquoted.push(message);
+      yaml = mended;
+    }
   }
 
-  /** If `onSlips` accepts misspelled keys, they are read as they were meant. */
+  /** If `onSlips` accepts misspelled keys and missing quotes, they are read as they were meant. */
   parse<Schema extends z.ZodType>(
     schema: Schema,
     onSlips: OnMistakes = refuseMistakes,
   ): z.infer<Schema> {
     const value = valueAsTyped(this.#document, schema);
     const { data, error } = schema.safeParse(value, { reportInput: true });
-    if (error === undefined) return data;
-    const mistakes = mistakesOf(error, schema);
-    const lines = this.describe(mistakes);
+    if (error === undefined && this.#unquoted.length === 0) return data;
+    const mistakes = error ? mistakesOf(error, schema) : [];
+    const lines = [...this.#unquoted, ...this.describe(mistakes)];
     const corrected = schema.safeParse(withMeantKeys(value, mistakes));
     if (!corrected.success) throw new AuthorError(lines.join('\n'));
     onSlips(lines);

@@ -65,7 +65,7 @@ async function run(
   }
 }
 
-const timedOutExitCode = 124;
+export const timedOutExitCode = 124;
 
 /**
  * Reads a stream as text. Text beyond the limit is read but dropped, because the process could not

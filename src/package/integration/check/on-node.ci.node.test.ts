@@ -48,7 +48,10 @@ async function check(files) {
     languages: ['en'],
     failsOnTextMistakes: true,
   });
-  const canBuild = await new NodeChecker({ root, base: '/', course }, report).check([], true);
+  const canBuild = await new NodeChecker({ root, cache: root, base: '/', course }, report).check(
+    [],
+    true,
+  );
   return { canBuild, exitCode: report.end(), output };
 }
 
@@ -202,3 +205,80 @@ test.for([
     expect(output.match(/(?<=(FAIL|ok) +)[\w.]+(:\d+)?/g)).toEqual(places);
   },
 );
+
+const failures = (output) => output.match(/(?<=FAIL +)\S.*/g);
+
+test('strings without quotes, and tags that are not closed, hide nothing', async () => {
+  const { output } = await check({
+    'lab.yaml': fromText,
+    'en.mdx': withCommands(
+      '<Command run="echo yes > a.txt"',
+      'Say {key}.\n\n<Command run="ehco" />',
+    )
+      .replace('Notes', 'Java: keys')
+      .replace('Two files.', '`a.txt` and more')
+      .replace('</Step>', ''),
+  });
+  expect(failures(output).sort()).toEqual([
+    expect.stringMatching(/^en.mdx:10: .*ends with \/>/),
+    expect.stringMatching(/^en.mdx:15: MDX reads \{key\}/),
+    expect.stringMatching(/^en.mdx:2: .*contains a colon/),
+    expect.stringMatching(/^en.mdx:3: .*begins with this character/),
+    expect.stringMatching(/^en.mdx:8: .*closing tag for `<Step>`/),
+    expect.stringMatching(/^second: /),
+  ]);
+});
+
+test.for([
+  [{ 'en.mdx': Buffer.from(`\uFEFF${text}`, 'utf16le') }, /^en.mdx:1: save this file as UTF-8/],
+  [{ '_files/App.java': '' }, /Move it to _files\/all\/home\/learner\/App.java/],
+  [{ 'en.mdx': withCommands('<Command run="echo " : "" />', '') }, /^en.mdx:10: .*A " ends the/],
+  [{ 'en.mdx': withCommands('<Command run="echo \\":\\"" />', '') }, /^en.mdx:10: .*A " ends the/],
+  [
+    {
+      'en.mdx': text.replace(
+        /id="(\w+)"/g,
+        (_, id) => `id="${id === 'first' ? 'second' : 'first'}"`,
+      ),
+    },
+    /^second: the text has this step before first/,
+  ],
+])('one mistake gets one message that names its cause', async ([files, message]) => {
+  expect(failures((await check(files)).output)).toEqual([expect.stringMatching(message)]);
+});
+
+test('a step that only lab.yaml has renamed gets no advice about its handwork', async () => {
+  const { output } = await check({
+    'lab.yaml': lab.replace('first:', 'renamed:\n    byHand: {edit: [ls]}'),
+    'en.mdx': withCommands('<ByHand id="edit" />', ''),
+  });
+  expect(output).toContain('renamed');
+  expect(output).not.toMatch(/byHand|ByHand/);
+});
+
+test('an edit that does not fit its file is named before its step fails', async () => {
+  const edit = '{edit: ~/a.txt, changes: [{replace: "no ", with: "yes"}]}';
+  const { output, canBuild } = await check({
+    'lab.yaml': lab.replace('echo yes > a.txt', edit),
+    '_files/all/home/learner/a.txt': 'no\n',
+  });
+  expect(failures(output)[0]).toMatch(/^lab.yaml:6: a solution replaces "no ", which ~\/a.txt/);
+  expect(canBuild).toBe(false);
+});
+
+test('a check of commits waits for a consumer that keeps running', async () => {
+  const start = `start:
+  - kafka-storage.sh format -t $(kafka-storage.sh random-uuid) -c $KAFKA_HOME/config/kraft/server.properties
+  - kafka-server-start.sh -daemon $KAFKA_HOME/config/kraft/server.properties
+  - kafka-topics.sh --bootstrap-server worker1:9092 --create --topic a
+  - echo one | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic a
+`;
+  const committed = '{committed: {group: g, topic: a, atLeast: 1}}';
+  const consume =
+    'kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic a --group g --from-beginning';
+  const { output } = await check({
+    'lab.yaml': start + fromText.replace(/\{exec: cat a.txt.*?\}\}/, committed),
+    'en.mdx': withCommands(`<Command run="${consume}" />`, '<Command run="echo yes > b.txt" />'),
+  });
+  expect(output).toMatch(/ok +first\n/);
+}, 60_000);

@@ -1,7 +1,9 @@
 // The first half of `brokerlab check`, which needs neither the site nor a browser.
+import { readFileSync } from 'node:fs';
 import { StartError } from '../../../base/start-error.ts';
 import { type CodeLanguage, offersJava } from '../../../course/model/java-lab.ts';
 import { AuthorError } from '../../../site/content/author-error.ts';
+import { misplacedStep } from '../../../site/content/check-text.ts';
 import type { LessonSource } from '../../../site/content/lesson-page.ts';
 import type { Tolerance } from '../../../site/content/read-lab.ts';
 import { print } from '../../commands/command.ts';
@@ -19,7 +21,8 @@ import { lessonMistakes } from '../mistakes/lesson-mistakes.ts';
 import { tryLessons } from '../mistakes/try-start.ts';
 import type { CheckReport } from './check-report.ts';
 import { choosePages } from './pages.ts';
-import { placeOfProof } from './places.ts';
+import { placeOfProof, placeOfStep } from './places.ts';
+import { unfitEdits } from './unfit-edits.ts';
 
 interface SourcePage extends LessonSource {
   readonly lang: string;
@@ -99,11 +102,13 @@ export class NodeChecker {
     const lesson = await loadLesson(first, first.lang, root, alreadyReported);
     const { lab } = lesson.data;
     if (lab.machines.length === 0) return;
+    this.#addMistakes(first, unfitEdits(lesson));
     if (lesson.needsPage)
       return print(`${first.url} waits for Chromium, because ${lesson.needsPage}.`);
     // This names a broker that refuses to start, for which the first solution would be blamed.
     if (!this.#broken.has(first.id)) await tryLessons([first], this.#project, () => undefined);
     this.#begin(first);
+    this.#checkOrder(lesson);
     await this.#prove(lesson, 'typescript', true);
     if (offersJava(lab) && first.root === root) await this.#prove(lesson, 'java', false);
     const passed = lab.steps.filter(
@@ -115,6 +120,7 @@ export class NodeChecker {
       const translated = await loadLesson(page, page.lang, root, alreadyReported);
       if (translated.needsPage) continue;
       this.#begin(page);
+      this.#checkOrder(translated);
       if (solutionsOf(translated) === solutionsOf(lesson))
         this.#report.addSame(first.lang, passed.length);
       else await this.#prove(translated, 'typescript', false);
@@ -126,13 +132,33 @@ export class NodeChecker {
     this.#report.provedPages.add(url);
   }
 
+  #checkOrder({ data, written, textPath }: LoadedLesson): void {
+    const misplaced = misplacedStep(readFileSync(textPath, 'utf8'), written.lab);
+    if (misplaced === undefined) return;
+    const { id, message } = misplaced;
+    this.#report.add(
+      { name: id, problem: message },
+      {
+        lesson: data.id,
+        code: 'typescript',
+        isStrict: Boolean(this.#project.course.failsOnTextMistakes),
+        place: placeOfStep(textPath, id),
+      },
+    );
+  }
+
   async #prove(lesson: LoadedLesson, code: CodeLanguage, isFirst: boolean): Promise<void> {
     const isStrict = code !== 'java' || Boolean(this.#project.course.failsOnTextMistakes);
     const hasWays = isFirst || code === 'java';
     for await (const proof of proveLesson(inCodeLanguage(lesson, code), hasWays)) {
       const place = placeOfProof(proof, lesson.written, lesson.textPath);
       if (isFirst || !proof.isDeclaration)
-        this.#report.add(proof, { lesson: lesson.data.id, code, isStrict, place });
+        this.#report.add(proof, {
+          lesson: lesson.data.id,
+          code,
+          isStrict,
+          place,
+        });
     }
   }
 }

@@ -10,7 +10,7 @@ import { findPackage, requirePeer } from '../course/author-packages.ts';
 import { type CourseProject, describeVariable } from '../course/course-project.ts';
 import { draftsVariable } from '../course/find-lessons.ts';
 import { findChromium } from '../driver/find-chromium.ts';
-import { refuseUnknownWords } from './lesson-words.ts';
+import { refuseUnknownWords, wordsOf } from './lesson-words.ts';
 
 /** Not `dist`, which may hold a build for publishing. Git ignores `.astro` in an Astro project. */
 export const buildFolder = '.astro/check';
@@ -24,12 +24,15 @@ export function requireChromium(): { chromium: BrowserType; executablePath: stri
   return { chromium, executablePath: found.path };
 }
 
-export function requireLessons(words: readonly string[]): void {
+/** Returns the words that choose the lessons. */
+export function requireLessons(operands: readonly string[]): readonly string[] {
   if (!existsSync('lessons'))
     throw new StartError(
       'This directory has no lessons/. Run the command in your course’s root, or create a course with `brokerlab new DIR`.',
     );
+  const words = wordsOf(operands, resolve());
   refuseUnknownWords(words, resolve());
+  return words;
 }
 
 /** Reads the course's settings from Astro's configuration, without a build. */

@@ -31,11 +31,11 @@ export const checkCourse: Command = {
   },
   async run(args) {
     const { runtime = 'in-tab', ...key } = readRuntimeSetting(args.text('runtime'), process.env);
+    const words = args.has('site') ? args.operands : requireLessons(args.operands);
     const report = new CheckReport();
     if (!args.has('site')) {
-      requireLessons(args.operands);
       const onNode = new NodeChecker(await describeProject(args.has('drafts')), report);
-      if (!(await onNode.check(args.operands, runtime === 'in-tab').catch(asStartError))) {
+      if (!(await onNode.check(words, runtime === 'in-tab').catch(asStartError))) {
         print(
           'The site cannot be built, nor its text followed, until the mistakes in the files are repaired.',
         );
@@ -45,10 +45,10 @@ export const checkCourse: Command = {
     const { chromium, executablePath } = requireChromium();
     if (!args.has('site')) await build(args.has('drafts'));
     const site = readBuiltSite(resolve(args.text('site') ?? buildFolder));
-    const lessons = choosePages(site.lessons, args.operands);
+    const lessons = choosePages(site.lessons, words);
     if (lessons.length === 0)
       throw noSuchLesson(
-        args.operands,
+        words,
         site.lessons.map(({ id }) => id),
       );
     const server = createSiteServer({ site, runtime: key }).listen(0, '127.0.0.1');

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { refuseUnknownWords } from './lesson-words.ts';
+import { refuseUnknownWords, wordsOf } from './lesson-words.ts';
 
 const project = mkdtempSync(join(tmpdir(), 'lesson-words-'));
 mkdirSync(join(project, 'lessons/01-basics/02-teapot'), { recursive: true });
@@ -24,3 +24,12 @@ test.for(['teapot', 'pt-BR', '00-start', '/training/en/01-basics/02-teapot/'])(
     expect(() => refuseUnknownWords([word], project)).not.toThrow();
   },
 );
+
+test.for([
+  ['lessons/01-basics/02-teapot/en.mdx', '01-basics/02-teapot'],
+  ['.\\lessons\\01-basics\\02-teapot\\', '01-basics/02-teapot'],
+  ['/en/01-basics/', '/en/01-basics/'],
+  ['teapot', 'teapot'],
+])('the operand %s stands for %s', ([operand, word]) => {
+  expect(wordsOf([operand], project)).toEqual([word]);
+});

@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { nearestName } from '../../../base/nearest-name.ts';
 import { StartError } from '../../../base/start-error.ts';
 import { AuthorError } from '../../../site/content/author-error.ts';
+import { directoryOf } from '../../../site/content/read-ids.ts';
 import { UsageError } from '../../commands/command.ts';
 import { packageRoot } from '../../server/package-root.ts';
 import { lessonIdsIn } from '../course/find-lessons.ts';
@@ -21,6 +22,14 @@ export function refuseUnknownWords(words: readonly string[], project: string): v
   const isKnown = (piece: string): boolean => known.some((text) => text.includes(piece));
   const wrong = words.find((word) => !word.split('/').every(isKnown));
   if (wrong !== undefined) throw noSuchLesson([wrong], [...own, ...ours]);
+}
+
+/** Turns the path of a lesson's directory or file, as a message or the shell's completion gives it, into the lesson's id. */
+export function wordsOf(operands: readonly string[], project: string): readonly string[] {
+  return operands.map((word) => {
+    const path = `${relative(project, resolve(project, word.replaceAll('\\', '/'))).replaceAll(sep, '/')}/`;
+    return idsIn(project).find((id) => path.startsWith(`${directoryOf(project, id)}/`)) ?? word;
+  });
 }
 
 /** Returns the error for words that select no lesson, with the nearest name. */

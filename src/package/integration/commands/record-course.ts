@@ -10,13 +10,13 @@ export const recordCourse: Command = {
   operands: '[WORDS OF A LESSON’S ADDRESS]',
   flags: { drafts: ['', 'also records the drafts'] },
   async run(args) {
-    requireLessons(args.operands);
+    const words = requireLessons(args.operands);
     const { chromium, executablePath } = requireChromium();
     await build(args.has('drafts'));
     const course = {
       root: resolve(),
       site: readBuiltSite(resolve(buildFolder)),
-      words: args.operands,
+      words,
     };
     // A private window has a slower disk than a learner's.
     return await recordLessons(course, (options) =>

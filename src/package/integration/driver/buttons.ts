@@ -68,6 +68,10 @@ export async function start(click: Click): Promise<void> {
   await choice?.check();
   await until(async () => (await phaseAfter('[data-action="run"]')) !== 'busy', busyMsMax, 1_000);
   if ((await phaseOf(click)) === 'early') await phaseAfter('[data-result] button');
+  if ((await phaseOf(click)) === 'busy')
+    throw new Error(
+      `${line}: an earlier command still runs in this terminal. Give this <Command> another terminal or "interrupt", or put a <Stop> before it.`,
+    );
   if (!['running', 'ended'].includes((await phaseOf(click)) ?? ''))
     throw new Error(`${line}: ${await element.locator('[data-result]').textContent()}`);
 }

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { lessonWordsSchema } from '../../../course/model/lesson.ts';
@@ -44,6 +45,12 @@ export async function lessonMistakes(source: LessonSource): Promise<LessonMistak
   };
   const { lab } = (await attempt(() => readLab(source, tolerance))) ?? {};
   for (const path of Object.values(source.texts)) {
+    const bytes = readFileSync(path);
+    if (!isUtf8(bytes) || bytes.includes(0)) {
+      // Whatever else is wrong follows from the encoding.
+      others.push(...mistakesOfText(path).slice(0, 1));
+      continue;
+    }
     if (lab === undefined) slips.push(...mistakesOfText(path));
     await attempt(() =>
       lab

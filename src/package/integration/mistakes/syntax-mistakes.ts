@@ -57,12 +57,28 @@ function withoutSign(text: string, at: number): Repair {
 
 function withTagClosed(text: string, at: number, name: string): Repair {
   const end = endOfAttributes(text, at);
-  const hasContent = containers.includes(name) || text.includes(`</${name}>`);
-  if (at < 0 || text[end] !== '>' || hasContent) return { advice: '' };
-  return {
-    mended: `${text.slice(0, end)}/${text.slice(end)}`,
-    advice: '. A tag without content ends with />',
-  };
+  const tag = text.slice(at, end);
+  if (at < 0) return { advice: '' };
+  if (/"\s*$/.test(tag) && !/\n\s*$/.test(tag) && /^[^/>\n].*"|^"/.test(text.slice(end)))
+    return {
+      advice: `. A " ends the attribute, even after a backslash. Write it as in run='echo "a"'`,
+    };
+  if (name === 'Step' && text[end] === '>') return withStepClosed(text, end);
+  if (containers.includes(name) || text.includes(`</${name}>`)) return { advice: '' };
+  const advice = '. A tag without content ends with />';
+  if (text[end] === '>') return { mended: `${text.slice(0, end)}/${text.slice(end)}`, advice };
+  if (!/["'}]\s*\n\s*\n\s*$/.test(tag)) return { advice: '' };
+  const last = at + tag.trimEnd().length;
+  return { mended: `${text.slice(0, last)}/>${text.slice(last)}`, advice };
+}
+
+/** Steps do not nest, so a step ends before the next one at the latest. No line moves. */
+function withStepClosed(text: string, from: number): Repair {
+  const rest = text.slice(from);
+  const next = /<\/?Step\b/.exec(rest);
+  if (next?.[0] === '</Step') return { advice: '' };
+  const closed = next ? rest.replace('<Step', '</Step><Step') : `${rest}\n\n</Step>`;
+  return { mended: text.slice(0, from) + closed, advice: '' };
 }
 
 /** Returns a parser that overlooks what `mendSyntax` can repair. It throws BrokenComponent. */

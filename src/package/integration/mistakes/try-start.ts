@@ -9,7 +9,7 @@ import type { LessonData, LessonSource } from '../../../site/content/lesson-page
 import { readFiles } from '../../../site/content/read-files.ts';
 import { readLab } from '../../../site/content/read-lab.ts';
 import type { YamlFile } from '../../../site/content/read-yaml.ts';
-import { execIn } from '../../../site/workbench/exec.ts';
+import { execIn, timedOutExitCode } from '../../../site/workbench/exec.ts';
 import type { CourseProject } from '../course/course-project.ts';
 import { bootMachines, newMachinesOf } from '../headless/boot-machines.ts';
 import { withPackages } from '../headless/load-lesson.ts';
@@ -62,6 +62,11 @@ async function tryStart(lab: LabFile, files: LessonData['files'], file: YamlFile
     for (const [index, command] of lab.start.map(toRun).entries()) {
       const { run, machine = lab.machines[0] ?? '', timeoutMs } = command;
       const { exitCode, output } = await exec(machines, machine, run, timeoutMs);
+      if (exitCode === timedOutExitCode)
+        throw file.error(
+          ['start', index],
+          `did not end. Start a server with -daemon, and another program with & at its end\n${output}`,
+        );
       if (exitCode !== 0)
         throw file.error(['start', index], `exited with code ${exitCode}\n${output}`);
       // With -daemon, the command succeeds even if the broker refuses to start.
