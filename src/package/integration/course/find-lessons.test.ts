@@ -63,7 +63,7 @@ test('a lesson that is only text needs no lab.yaml, but can have its minutes the
 test.each([
   [{ 'en.mdx': text('', '<Command run="ls" />') }, /en\.mdx:7: <Command> needs a lab/],
   [{ 'en.mdx': text('steps: {}') }, /lab\.yaml: this file is missing/],
-  [{ 'en.mdx': text(), 'lab.yml': 'minutes: 1' }, /lab\.yaml: this file is missing/],
+  [{ 'en.mdx': text(), 'lab.yml': 'minutes: 1' }, /lab\.yml: rename this file to lab\.yaml/],
   [{ 'en.mdx': text(), 'lab.yaml': 'minutes: 1\nstart: [ls]' }, /yaml:2: start: needs a lab/],
 ])('a forgotten lab is not taken for a text: %#', (files, message) => {
   expect(() => readWelcome(files)).toThrow(message);
