@@ -52,7 +52,6 @@ const hints: readonly ErrorHint[] = [
     zh: '实验环境最新的元数据版本是 3.8，请去掉 --release-version。',
   },
   {
-    id: 'consumer-protocol',
     error: /CONSUMER_GROUP_HEARTBEAT|ConsumerGroupHeartbeat|support the new CONSUMER group/,
     en: 'In Kafka 3.8, group.protocol=consumer needs brokers in KRaft mode with group.coordinator.rebalance.protocols=classic,consumer. Add that line, and restart them.',
     zh: '在 Kafka 3.8 里，group.protocol=consumer 要求 broker 使用 KRaft 模式，并配置 group.coordinator.rebalance.protocols=classic,consumer。请加上这一行再重启。',

@@ -138,14 +138,9 @@ export const connectingErrors: readonly KnownError[] = [
     id: 'unsupported-version',
     name: 'UnsupportedVersionException',
     messages: ['The node does not support …'],
-    aliases: ['The broker does not support'],
-    en: 'The client needs a request that this node lacks. Either the broker is too old for the feature, or the address is a controller’s port and not a broker’s.',
-    zh: '这个节点不支持客户端需要的请求。要么 broker 版本太旧，要么连的是 controller 的端口，而不是 broker 的端口。',
-  },
-  {
-    ...adviceOn('consumer-protocol'),
-    name: 'UnsupportedVersionException',
-    messages: ['The node does not support CONSUMER_GROUP_HEARTBEAT'],
+    aliases: ['The broker does not support', 'CONSUMER_GROUP_HEARTBEAT'],
+    en: 'The client needs a request that this node lacks. Either the broker is too old for the feature, or the address is a controller’s port and not a broker’s. On Kafka 3.8, `group.protocol=consumer` needs KRaft brokers with `group.coordinator.rebalance.protocols=classic,consumer`.',
+    zh: '这个节点不支持客户端需要的请求。要么 broker 版本太旧，要么连的是 controller 的端口，而不是 broker 的端口。在 Kafka 3.8 上，`group.protocol=consumer` 要求 broker 使用 KRaft 模式，并配置 `group.coordinator.rebalance.protocols=classic,consumer`。',
   },
   {
     id: 'class-not-found',
