@@ -1,7 +1,7 @@
 import type { LabSettings } from '../model/lesson.ts';
 import type { LessonFiles } from '../model/lesson-files.ts';
 
-const proseKeys = new Set(['title', 'hints', 'advice', 'mistakes']);
+const proseKeys = new Set(['title', 'hints', 'advice', 'adviceIf', 'says', 'found']);
 const programPath = /\.(java|[cm]?[jt]s)$/;
 
 /**

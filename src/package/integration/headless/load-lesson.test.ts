@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { lastingEditorsBefore } from '../../../course/lesson-lab/lesson-texts.ts';
 import { offersJava } from '../../../course/model/java-lab.ts';
+import { lessonWordsOf } from '../../../course/slips/lesson-words.ts';
 import { packageRoot } from '../../server/package-root.ts';
 import { findLessons } from '../course/find-lessons.ts';
 import { inCodeLanguage, loadLesson } from './load-lesson.ts';
@@ -28,4 +29,14 @@ test('a lesson in both code languages stops a program of either', async () => {
   }
   expect(commands).not.toEqual([]);
   expect(commands.filter((command) => /\.(ts|java)\b|\^(node|java)/.test(command))).toEqual([]);
+});
+
+test('the sentence of a check does not make its words names of the lesson', async () => {
+  const source = findLessons(packageRoot, { include: [], languages: ['en'] }).find(({ id }) =>
+    id.endsWith('02-producer'),
+  );
+  const { lab, files } = (await loadLesson(source, 'en', packageRoot)).data;
+  expect(JSON.stringify(lab.steps.map(({ checks }) => checks))).toMatch(/\border\b/);
+  const words = lessonWordsOf(lab, files);
+  expect([words.has('orders'), words.has('order')]).toEqual([true, false]);
 });
