@@ -234,15 +234,6 @@ test.for([
   [{ '_files/App.java': '' }, /Move it to _files\/all\/home\/learner\/App.java/],
   [{ 'en.mdx': withCommands('<Command run="echo " : "" />', '') }, /^en.mdx:10: .*A " ends the/],
   [{ 'en.mdx': withCommands('<Command run="echo \\":\\"" />', '') }, /^en.mdx:10: .*A " ends the/],
-  [
-    {
-      'en.mdx': text.replace(
-        /id="(\w+)"/g,
-        (_, id) => `id="${id === 'first' ? 'second' : 'first'}"`,
-      ),
-    },
-    /^second: the text has this step before first/,
-  ],
 ])('one mistake gets one message that names its cause', async ([files, message]) => {
   expect(failures((await check(files)).output)).toEqual([expect.stringMatching(message)]);
 });
@@ -282,3 +273,10 @@ test('a check of commits waits for a consumer that keeps running', async () => {
   });
   expect(output).toMatch(/ok +first\n/);
 }, 60_000);
+
+test('steps in another order than in lab.yaml get a warning', async () => {
+  const swapped = text.replace(/"first"(.*)"second"/s, '"second"$1"first"');
+  const { output, exitCode } = await check({ 'en.mdx': swapped });
+  expect(output).toMatch(/warn +second: the text has this step before first.*\n +at en.mdx:8/);
+  expect(exitCode).toBe(0);
+});

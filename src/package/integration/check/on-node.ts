@@ -19,7 +19,7 @@ import {
 import { proveLesson } from '../headless/prove-lesson.ts';
 import { lessonMistakes } from '../mistakes/lesson-mistakes.ts';
 import { tryLessons } from '../mistakes/try-start.ts';
-import type { CheckReport } from './check-report.ts';
+import { type CheckReport, printResult } from './check-report.ts';
 import { choosePages } from './pages.ts';
 import { placeOfProof, placeOfStep } from './places.ts';
 import { unfitEdits } from './unfit-edits.ts';
@@ -132,19 +132,10 @@ export class NodeChecker {
     this.#report.provedPages.add(url);
   }
 
-  #checkOrder({ data, written, textPath }: LoadedLesson): void {
-    const misplaced = misplacedStep(readFileSync(textPath, 'utf8'), written.lab);
-    if (misplaced === undefined) return;
-    const { id, message } = misplaced;
-    this.#report.add(
-      { name: id, problem: message },
-      {
-        lesson: data.id,
-        code: 'typescript',
-        isStrict: Boolean(this.#project.course.failsOnTextMistakes),
-        place: placeOfStep(textPath, id),
-      },
-    );
+  /** Only warns, because such a course has passed with earlier releases. */
+  #checkOrder({ written, textPath }: LoadedLesson): void {
+    const { id, message } = misplacedStep(readFileSync(textPath, 'utf8'), written.lab) ?? {};
+    if (id) printResult('warn', `${id}: ${message}\nat ${placeOfStep(textPath, id)}`);
   }
 
   async #prove(lesson: LoadedLesson, code: CodeLanguage, isFirst: boolean): Promise<void> {
@@ -153,12 +144,7 @@ export class NodeChecker {
     for await (const proof of proveLesson(inCodeLanguage(lesson, code), hasWays)) {
       const place = placeOfProof(proof, lesson.written, lesson.textPath);
       if (isFirst || !proof.isDeclaration)
-        this.#report.add(proof, {
-          lesson: lesson.data.id,
-          code,
-          isStrict,
-          place,
-        });
+        this.#report.add(proof, { lesson: lesson.data.id, code, isStrict, place });
     }
   }
 }
