@@ -66,7 +66,10 @@ function problemsOfStep() {
   for (const pane of terminals.filter((each) => rowOf(each).width < 80 * 0.6 * 13))
     problems.push(`${pane.getAttribute('data-pane')} has fewer than 80 columns`);
   const checklist = document.querySelector('lesson-step[data-current]');
-  if ((checklist?.clientHeight ?? 0) > 48) problems.push('the checklist is taller than 48 px');
+  // It grows with its "To do", which is never clipped. Four lines are enough for any.
+  if ((checklist?.clientHeight ?? 0) > 80) problems.push('the checklist is taller than 80 px');
+  const toDo = checklist?.querySelector('.step-first');
+  if (toDo && toDo.scrollHeight > toDo.clientHeight + 1) problems.push('the "To do" is clipped');
   return problems;
 }
 
