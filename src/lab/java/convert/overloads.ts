@@ -137,6 +137,10 @@ export function bindFromContext(
   if (!isPrimitive(expected) && !isTold) classes.infer(result, expected, bindings);
 }
 
+/** An `int[]` is no `T[]`, so `List.of(numbers)` has one element. */
+const isArrayOf = ({ name, args }: Type, isItem: (type: Type) => boolean): boolean =>
+  name === 'Array' && args.some(isItem);
+
 /** Java prefers an overload that needs no boxing, then one that needs no array, and then the most specific one. */
 export function choose(
   overloads: readonly Candidate[],
@@ -145,7 +149,10 @@ export function choose(
 ): Candidate | undefined {
   const fitting = overloads.filter((member) =>
     args.every(
-      (arg, i) => arg instanceof Node || classes.isAssignable(arg.type, expectedAt(member, i)),
+      (arg, i) =>
+        arg instanceof Node ||
+        (classes.isAssignable(arg.type, expectedAt(member, i)) &&
+          !(isArrayOf(arg.type, isPrimitive) && isArrayOf(parameterAt(member, i), isVariable))),
     ),
   );
   const fixed = fitting.filter(({ isSpread }) => !isSpread);

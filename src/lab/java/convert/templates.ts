@@ -18,7 +18,6 @@ const filters: Readonly<Record<string, (value: Value, scope: Scope) => Value>> =
   caller: ({ node }) => stringLiteral(node, binaryNameOf(classAround(node) ?? node)),
   int: (value) => castTo(typeOf('int'), value),
   // A generic method takes an int[] as one object, and not as its elements.
-  objects: (value) => (value.type.args.some(isPrimitive) ? value.node.refuse() : value),
   // The elements of any array, each as an object.
   boxes(value) {
     const { node, type, code } = value;

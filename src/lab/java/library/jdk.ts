@@ -35,7 +35,7 @@ export function formatting(method: string, call = 'TEXT'): string {
   const line = (parameters: string, text: string) =>
     `  ${method}(${parameters}) → ${call.replace('TEXT', () => `Java.format(${text})`)}`;
   return [
-    line('String, Array<T>', '$1:format, $2:objects'),
+    line('String, Array<T>', '$1:format, $2'),
     line('String, [Object...]', '$1:format, [$*:printable]'),
     line('Locale, String, [Object...]', '$2:format, [$*:printable]'),
   ].join('\n');
@@ -199,7 +199,7 @@ Form : Enum
 Objects
   static boolean equals(Object, Object) → Java.equals($*)
   static int hashCode(Object) → Java.hashCode($1)
-  static int hash(Array<T>) → Java.hashOfAll($1:objects)
+  static int hash(Array<T>) → Java.hashOfAll($1)
   static int hash([Object...]) → Java.hashOfAll([$*])
   static String toString(Object) → $1:string
   static String toString(Object, String) → ((it, other) => (it === null ? other : Java.text(it)))($1, $2)

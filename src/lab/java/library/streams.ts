@@ -52,7 +52,7 @@ const collector = (signature: string, code = '$name($*)'): string =>
 /** The streams of `java.util.stream`. */
 export const streams: string = `
 Stream<T> : AutoCloseable
-  static this of(Array<T>) → Java.Stream.of($1:objects)
+  static this of(Array<T>) → Java.Stream.of($1)
   static this of([T...]) → Java.Stream.of([$*])
   static this empty() → Java.Stream.of([])
   static this concat(Stream<T>, Stream<T>) → Java.Stream.of([$*]).flatMap((part) => part)
