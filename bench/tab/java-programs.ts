@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { openSite } from '../../src/testing/browser/open-site.ts';
 import { type ApacheKafka, fetchMavenJars } from '../../src/testing/processes/apache-kafka.ts';
 import { apacheKafkaLauncher, BrokerProcess } from '../../src/testing/processes/broker-process.ts';
+import { defaultJdkEnv } from '../../src/testing/processes/reference-jdk.ts';
 import { projectRoot } from '../../src/testing/project-root.ts';
 import { BenchError } from '../support/bench-error.ts';
 import { exec } from '../support/lab-page.ts';
@@ -90,18 +91,12 @@ export async function measureJavaPrograms(
       );
     }
     const onJvm = async (name: Name, args: readonly string[]): Promise<string> =>
-      execFileSync(
-        'java',
-        [
-          '-Dfile.encoding=UTF-8',
-          '-cp',
-          join(libs, '*'),
-          `${name}.java`,
-          broker.bootstrap,
-          ...args,
-        ],
-        { cwd, encoding: 'utf8', stdio: 'pipe' },
-      );
+      execFileSync('java', ['-cp', join(libs, '*'), `${name}.java`, broker.bootstrap, ...args], {
+        cwd,
+        env: defaultJdkEnv(),
+        encoding: 'utf8',
+        stdio: 'pipe',
+      });
     const sides = [
       {
         name: 'in a lab',
@@ -137,7 +132,7 @@ export function javaProgramsSection({ records, runs }: JavaProgramFigures): stri
   return [
     '## Java programs in a browser tab',
     '',
-    `Each time runs from the command \`java X.java\` to its exit, so both sides compile the source. The clients move ${records.toLocaleString('en')} records through one partition, and the JVM talks to Apache Kafka 3.8.0. Both sides must print the same result. There are ${runs.rounds} rounds.`,
+    `Each time runs from the command \`java X.java\` to its exit, so both sides compile the source. The clients move ${records.toLocaleString('en')} records through one partition, and the JVM of JDK 25 talks to Apache Kafka 3.8.0. Both sides must print the same result. There are ${runs.rounds} rounds.`,
     '',
     ...comparisonTable(runs, measures),
   ];

@@ -33,7 +33,7 @@ const recorders = {
   seeds() {
     const outputs = outputsOnJvm(Array.from({ length: 40 }, (_, seed) => seed));
     writeFileSync(
-      new URL('../../src/lab/java/testdata/seeds-17.json.gz', import.meta.url),
+      new URL('../../src/lab/java/testdata/seeds-25.json.gz', import.meta.url),
       gzipSync(JSON.stringify(outputs)),
     );
   },

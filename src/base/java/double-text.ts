@@ -1,5 +1,7 @@
+// As since Java 19: the closest of the shortest decimals that read back as the number, with at least two digits.
+
 /** The significant digits of a positive number, and the power of ten of the first one. */
-export interface Digits {
+interface Digits {
   readonly digits: string;
   readonly exponent: number;
 }
@@ -9,29 +11,21 @@ function read(exponential: string): Digits {
   return { digits: mantissa.replace('.', '').replace(/(?<=.)0+$/, ''), exponent: Number(exponent) };
 }
 
-/** Java 17 writes a whole number below 2^63 with more digits than it needs. */
-function digitsOfWhole(value: number, precisionBits: number): Digits {
-  const whole = BigInt(value);
-  const spareBits = whole.toString(2).length - precisionBits - 2;
-  const unit = 10n ** BigInt(Math.max(0, Math.floor(spareBits * Math.log10(2))));
-  const text = String(((whole + unit / 2n) / unit) * unit);
-  return read(`${text}e${text.length - 1}`);
-}
-
-export function digitsOfDouble(value: number): Digits {
-  return 2 ** 53 < value && value < 2 ** 63
-    ? digitsOfWhole(value, 53)
-    : read(value.toExponential());
+function digitsOfDouble(value: number): Digits {
+  const shortest = read(value.toExponential());
+  return shortest.digits.length > 1 ? shortest : read(value.toExponential(1));
 }
 
 function digitsOfFloat(value: number): Digits {
-  if (2 ** 24 <= value && value < 2 ** 63) return digitsOfWhole(value, 24);
   for (let fraction = 1; ; fraction++) {
     // Java rounds an exact half to the even digit.
     const longer = value.toExponential(fraction + 1);
     const goesDown = Number(longer) === value && /[02468]5e/.test(longer);
-    const text = goesDown ? longer.replace('5e', 'e') : value.toExponential(fraction);
-    if (Math.fround(Number(text)) === value) return read(text);
+    const nearest = goesDown ? longer.replace('5e', 'e') : value.toExponential(fraction);
+    if (Math.fround(Number(nearest)) === value) return read(nearest);
+    // The floats below a power of two lie closer together, so the next decimal above it may still fit.
+    const above = Number(nearest) + 10 ** (read(nearest).exponent - fraction);
+    if (Math.fround(above) === value) return read(above.toExponential(fraction));
   }
 }
 
@@ -49,7 +43,7 @@ function written(value: number, digitsOf: (size: number) => Digits): string {
 
 /** `Double.toString`: 2 is "2.0", and 10,000,000 is "1.0E7". */
 export function doubleToString(value: number): string {
-  return value === Number.MIN_VALUE ? '4.9E-324' : written(value, digitsOfDouble);
+  return written(value, digitsOfDouble);
 }
 
 /** `Float.toString`. */

@@ -54,8 +54,8 @@ const escapes: Readonly<Record<string, string>> = {
   s: '[\\t-\\r ]',
   S: '[^\\t-\\r ]',
   v: '[\\n-\\r\\x85\\u2028\\u2029]',
-  // Java 17 knows the letters of all scripts here, though not in `\w`.
-  ...boundariesOf('\\p{L}\\p{Nd}\\p{Mn}_'),
+  // Since Java 19, these are the characters of `\w`, and combining marks.
+  ...boundariesOf('\\w\\p{Mn}'),
   A: '^',
   z: '$',
   Z: '(?=\\n?$)',

@@ -6,7 +6,7 @@ import { randomProgram } from './testing/random-programs.ts';
 import { runOnTestJvm } from './testing/test-jvm.ts';
 
 const outputs = JSON.parse(
-  gunzipSync(readFileSync(new URL('testdata/seeds-17.json.gz', import.meta.url))),
+  gunzipSync(readFileSync(new URL('testdata/seeds-25.json.gz', import.meta.url))),
 );
 
 test.each([...outputs.keys()])(

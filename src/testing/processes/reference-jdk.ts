@@ -1,5 +1,5 @@
-// Apache Kafka 3.8.0 cannot log in with SASL on Java 24 or later, and the lab's Java is compared with Java 17. So the
-// real thing runs on JDK 17, and only the projects that learners download run on the default JDK.
+// Apache Kafka 3.8.0 cannot log in with SASL on Java 24 or later, so its servers and tools run on JDK 17. Learners'
+// programs run on the default JDK, as their downloaded projects do.
 import { globSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
@@ -20,4 +20,9 @@ export function useDefaultJdk(): void {
   if (env['DEFAULT_JDK_PATH'] === undefined) return;
   env['PATH'] = env['DEFAULT_JDK_PATH'];
   env['JAVA_HOME'] = env['DEFAULT_JDK_HOME'];
+}
+
+/** Returns this process's environment with the default JDK's `java`. */
+export function defaultJdkEnv(): NodeJS.ProcessEnv {
+  return { ...env, PATH: env['DEFAULT_JDK_PATH'] ?? env['PATH'] };
 }

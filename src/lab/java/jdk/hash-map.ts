@@ -25,7 +25,7 @@ export class HashEntry<K, V> extends Entry<K, V> {
 /** The entries with one index, in the order of iteration. */
 export type Bucket<K, V> = HashEntry<K, V>[];
 
-/** Has the buckets of Java 17, because programs print a map, or break ties, in their order. */
+/** Has the buckets of Java 25, because programs print a map, or break ties, in their order. */
 export class HashMap<K, V> extends AbstractMap<K, V> {
   protected buckets: (Bucket<K, V> | undefined)[] = [];
   /** 0 until the first entry, unless the program has chosen one. */
@@ -79,10 +79,7 @@ export class HashMap<K, V> extends AbstractMap<K, V> {
   override putAll(other: AbstractMap<K, V>): this {
     const size = other.size();
     if (this.buckets.length === 0 && size > 0)
-      this.capacity = Math.max(
-        this.capacity,
-        powerOfTwoFrom(Math.floor(size / this.#loadFactor + 1)),
-      );
+      this.capacity = Math.max(this.capacity, powerOfTwoFrom(size / this.#loadFactor));
     else while (this.buckets.length > 0 && size > this.#loadFactor * this.capacity) this.grow();
     return super.putAll(other);
   }

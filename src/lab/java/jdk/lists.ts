@@ -175,7 +175,7 @@ export class List<T> extends AbstractList<T> {
   }
 
   get(index: number): T {
-    if (this.#access === 'fixed' || this.#access === 'immutable') return at(this.#items, index);
+    if (this.#access === 'fixed' || this instanceof LongList) return at(this.#items, index);
     this.checkIndex(index);
     return this.#items[this.#start + index] as T;
   }
@@ -228,9 +228,14 @@ export class List<T> extends AbstractList<T> {
 
 export class LinkedList<T> extends List<T> {}
 
-/** The classes of `List.of`, which differ only in their names. */
-class ShortList<T> extends List<T> {}
-class LongList<T> extends List<T> {}
+/** The classes of `List.of` and `Stream.toList`. */
+class ShortList<T> extends List<T> {
+  override get(index: number): T {
+    if (index >>> 0 < this.size()) return super.get(index);
+    throw new IndexOutOfBoundsException(`Index: ${index} Size: ${this.size()}`);
+  }
+}
+export class LongList<T> extends List<T> {}
 
 /** Its loops run over a copy. */
 export class CopyOnWriteList<T> extends List<T> {

@@ -22,8 +22,14 @@ export class ConcurrentHashMap<K, V> extends HashMap<K, V> {
   /** A tree puts a new entry first, and keeps its order otherwise. */
   readonly #trees = new WeakSet<Bucket<K, V>>();
 
+  static copyOf<K, V>(other: AbstractMap<K, V>): ConcurrentHashMap<K, V> {
+    return new ConcurrentHashMap<K, V>(other.size()).putAll(other);
+  }
+
   override configure(capacity?: number): void {
-    super.configure(capacity === undefined ? undefined : Math.floor(1 + capacity / loadFactor));
+    super.configure(
+      capacity === undefined ? undefined : Math.floor(1 + Math.max(1, capacity) / loadFactor),
+    );
   }
 
   /** Its iterators never fail. */
@@ -40,7 +46,7 @@ export class ConcurrentHashMap<K, V> extends HashMap<K, V> {
   }
 
   override putAll(other: AbstractMap<K, V>): this {
-    this.#presize(other.size());
+    if (this.buckets.length > 0) this.#presize(this.size() + other.size());
     for (const { key, value } of other.entries()) this.put(key, value);
     return this;
   }
@@ -70,7 +76,6 @@ export class ConcurrentHashMap<K, V> extends HashMap<K, V> {
 
   #presize(size: number): void {
     const wanted = powerOfTwoFrom(size + (size >>> 1) + 1);
-    if (this.buckets.length === 0) this.capacity = Math.max(this.capacity, wanted);
     while (wanted > Math.ceil(loadFactor * this.capacity)) this.grow();
   }
 }
@@ -168,7 +173,7 @@ export function setOf<T>(items: Iterable<T>): Collection<T> {
 }
 
 export function hashSet<T>(items?: Collection<T>): Collection<T> {
-  const capacity = Math.max(16, Math.floor((items?.size() ?? 0) / loadFactor) + 1);
+  const capacity = Math.max(16, (items?.size() ?? 0) / loadFactor);
   return new MapSet<T>(new HashMap(capacity)).with(items === undefined ? [] : items);
 }
 

@@ -25,7 +25,7 @@ export class Random {
     }
   }
 
-  /** `nextInt(origin, bound)`, which Java 17 computes differently. */
+  /** `nextInt(origin, bound)`, which Java computes differently. */
   nextIntBetween(origin: number, bound: number): number {
     if (origin >= bound) throw new IllegalArgumentException('bound must be greater than origin');
     const size = bound - origin;

@@ -4,7 +4,7 @@ import {
 } from '../../../streams/records/exceptions.ts';
 import { type Comparator, compare, reversed } from './comparators.ts';
 import { InexactError, notNull } from './exceptions.ts';
-import { gathered, List } from './lists.ts';
+import { gathered, List, LongList } from './lists.ts';
 import * as longs from './longs.ts';
 import { hashSet } from './maps.ts';
 import { Optional } from './optional.ts';
@@ -164,7 +164,7 @@ export class Stream<T> implements Iterable<T> {
   }
 
   toList(): List<T> {
-    return new List(gathered(this), 'readOnly');
+    return new LongList(gathered(this), 'readOnly');
   }
 
   count(): number {

@@ -1,4 +1,5 @@
 import { outOfMemory, StringIndexOutOfBoundsException } from './exceptions.ts';
+import { checkIndex, checkRange } from './strings.ts';
 import { text } from './texts.ts';
 
 const charactersMax = 2 ** 28;
@@ -22,13 +23,13 @@ export class StringBuilder {
   }
 
   insert(index: number, more: string): this {
-    if (index >>> 0 > this.#length) throw this.#outOfBounds(`offset ${index}`);
+    checkRange(index, this.#length, this.#length);
     return this.replace(index, index, more);
   }
 
   replace(start: number, givenEnd: number, replacement: string): this {
     const [length, end] = [this.#length, Math.min(givenEnd, this.#length)];
-    this.#checkRange(start, end);
+    checkRange(start, end, length);
     this.#resize(length - (end - start) + replacement.length);
     this.#codes.copyWithin(start + replacement.length, end, length);
     this.#write(start, replacement);
@@ -42,7 +43,7 @@ export class StringBuilder {
   }
 
   charAt(index: number): string {
-    if (index >>> 0 >= this.#length) throw this.#outOfBounds(`index ${index}`);
+    checkIndex(index, this.#length);
     return String.fromCharCode(this.#codes[index] ?? 0);
   }
 
@@ -63,7 +64,7 @@ export class StringBuilder {
   }
 
   substring(start: number, end: number = this.#length): string {
-    this.#checkRange(start, end);
+    checkRange(start, end, this.#length);
     let result = '';
     for (let from = start; from < end; from += chunkLength)
       result += Reflect.apply(
@@ -91,15 +92,6 @@ export class StringBuilder {
       this.#codes = larger;
     }
     this.#length = length;
-  }
-
-  #checkRange(start: number, end: number): void {
-    if (start < 0 || start > end || end > this.#length)
-      throw this.#outOfBounds(`start ${start}, end ${end}`);
-  }
-
-  #outOfBounds(place: string): Error {
-    return new StringIndexOutOfBoundsException(`${place}, length ${this.#length}`);
   }
 }
 

@@ -1,14 +1,21 @@
 import { IllegalArgumentException } from '../../../streams/records/exceptions.ts';
 import { notNull, StringIndexOutOfBoundsException } from './exceptions.ts';
 
-export function charAt(text: string, index: number): string {
-  if (index >>> 0 < text.length) return text.charAt(index);
-  // Java 17 has another message for a text that Latin-1 cannot hold.
+export function checkIndex(index: number, length: number): void {
+  if (index >>> 0 < length) return;
+  throw new StringIndexOutOfBoundsException(`Index ${index} out of bounds for length ${length}`);
+}
+
+export function checkRange(start: number, end: number, length: number): void {
+  if (start >= 0 && start <= end && end <= length) return;
   throw new StringIndexOutOfBoundsException(
-    /[\u0100-\uffff]/.test(text)
-      ? `index ${index}, length ${text.length}`
-      : `String index out of range: ${index}`,
+    `Range [${start}, ${end}) out of bounds for length ${length}`,
   );
+}
+
+export function charAt(text: string, index: number): string {
+  checkIndex(index, text.length);
+  return text.charAt(index);
 }
 
 export function repeat(text: string, count: number): string {
@@ -71,8 +78,8 @@ export function compareToIgnoreCase(text: string, other: string): number {
 
 /** `String.substring`, which throws for a range outside the text. */
 export function substring(text: string, begin: number, end: number = text.length): string {
-  if (begin >= 0 && begin <= end && end <= text.length) return text.slice(begin, end);
-  throw new StringIndexOutOfBoundsException(`begin ${begin}, end ${end}, length ${text.length}`);
+  checkRange(begin, end, text.length);
+  return text.slice(begin, end);
 }
 
 export function compareTo(text: string, other: string): number {

@@ -72,21 +72,21 @@ Array<T>
   this clone() → $0.slice()
 Arrays
 ${listsOfOneArray.join('\n')}
-  static List<T> asList(Array<T>) → Java.asList($1:objects)
+  static List<T> asList(Array<T>) → Java.asList($1)
   static List<T> asList([T...]) → Java.asList([$*])
   static IntStream stream(Array<int>) → Java.Stream.of($1)
   static LongStream stream(Array<long>) → Java.Stream.of($1)
   static DoubleStream stream(Array<double>) → Java.Stream.of($1)
-  static Stream<T> stream(Array<T>) → Java.Stream.of($1:objects)
+  static Stream<T> stream(Array<T>) → Java.Stream.of($1)
   static String toString(Array<?>) → Java.text(Java.viewOf($1:boxes))
   static int hashCode(Array<?>) → Java.hashCode(Java.viewOf($1:boxes))
   static boolean equals(Array<?>, Array<?>) → Java.equals(Java.viewOf($1:boxes), Java.viewOf($2:boxes))
 ${ofPrimitives.join('\n')}
-  static void sort(Array<T>) → $1:objects.sort(Java.compare)
-  static void sort(Array<T>, Comparator<T>) → $1:objects.sort($2)
+  static void sort(Array<T>) → $1.sort(Java.compare)
+  static void sort(Array<T>, Comparator<T>) → $1.sort($2)
   static void fill(Array<byte>, byte) → $1.fill($2)
   static void fill(Array<boolean>, boolean) → $1.fill($2)
-  static void fill(Array<T>, Object) → $1:objects.fill($2)
+  static void fill(Array<T>, Object) → $1.fill($2)
 ${copies.join('\n')}
 Comparator<T> : Lambda<T, T, int>
   static this naturalOrder() → Java.compare
@@ -128,7 +128,7 @@ Collection<T> : Iterable<T>
   Array<R> toArray(Fn<int, Array<R>>) → $0.toArray()
   Stream<T> stream() → Java.Stream.of($0)
 List<T> : Collection<T>
-  static this of(Array<T>) → Java.listOf($1:objects)
+  static this of(Array<T>) → Java.listOf($1)
   static this of([T...]) → Java.listOf([$*])
   static this copyOf(Collection<T>) → Java.listOf($1)
   int indexOf|lastIndexOf(Object)
@@ -182,7 +182,7 @@ PriorityQueue<T> : Queue<T>
   new([Comparator<T>]) → new Java.PriorityQueue($*)
   new(int, [Comparator<T>]) → new Java.PriorityQueue($2)
 Set<T> : Collection<T>
-  static this of(Array<T>) → Java.setOf($1:objects)
+  static this of(Array<T>) → Java.setOf($1)
   static this of([T...]) → Java.setOf([$*])
   static this copyOf(Collection<T>) → Java.setOf(Java.hashSet($1))
 HashSet<T> : Set<T>
@@ -244,7 +244,7 @@ ${hashMap('LinkedHashMap')}
 ConcurrentMap<K, V> : Map<K, V>
 ConcurrentHashMap<K, V> : ConcurrentMap<K, V>
   new([int]) → new Java.ConcurrentHashMap($*)
-  new(Map<K, V>) → new Java.ConcurrentHashMap().putAll($1)
+  new(Map<K, V>) → Java.ConcurrentHashMap.copyOf($1)
   static Set<K> newKeySet() → new Java.MapSet(new Java.ConcurrentHashMap())
 Properties : Map<Object, Object> → Java.Properties
   new([Properties]) → new Java.Properties($*)
@@ -309,7 +309,7 @@ Collections
   static Set<T> synchronizedSet(Set<T>) → $1
   static Map<K, V> synchronizedMap(Map<K, V>) → $1
   static Set<T> newSetFromMap(Map<T, Boolean>) → new Java.MapSet($1)
-  static boolean addAll(Collection<T>, Array<T>) → $1.addAll($2:objects)
+  static boolean addAll(Collection<T>, Array<T>) → $1.addAll($2)
   static boolean addAll(Collection<T>, [T...]) → $1.addAll([$*])
   static Enumeration<T> enumeration(Collection<T>) → $1.iterator()
   static Enumeration<T> emptyEnumeration() → Java.cursorOver([])

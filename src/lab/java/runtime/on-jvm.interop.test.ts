@@ -8,6 +8,7 @@ import { freePort } from '../../../base/host/nodejs/free-port.ts';
 import { localClientPorts } from '../../../testing/local-node.ts';
 import { fetchMavenJars, findApacheKafka } from '../../../testing/processes/apache-kafka.ts';
 import { apacheKafkaLauncher, BrokerProcess } from '../../../testing/processes/broker-process.ts';
+import { defaultJdkEnv } from '../../../testing/processes/reference-jdk.ts';
 import { projectRoot } from '../../../testing/project-root.ts';
 import {
   brokerSettings,
@@ -32,7 +33,9 @@ beforeAll(async () => {
   if ('reason' in kafka) throw new Error(kafka.reason);
   expect(fetchMavenJars('lab-programs/pom.xml', libs)).toBeUndefined();
   const sources = programNames.map((name) => join(programDirectory, `${name}.java`));
-  execFileSync('javac', ['-encoding', 'UTF-8', ...classPath, '-d', cwd, ...sources]);
+  execFileSync('javac', ['--release', '17', ...classPath, '-d', cwd, ...sources], {
+    env: defaultJdkEnv(),
+  });
   const ports = [await freePort(), await freePort(), await freePort()];
   broker = await BrokerProcess.start(apacheKafkaLauncher(kafka), {
     ...brokerSettings('localhost', ports),
@@ -48,13 +51,16 @@ afterAll(async () => {
 
 function runOnJvm(name: string): Promise<Outcome> {
   const [, inPackage] = /^package (.*);/.exec(sourceOf(name)) ?? [];
-  const options = ['-XX:TieredStopAtLevel=1', '-Dfile.encoding=UTF-8', ...classPath];
+  const encodings = ['file', 'stdout', 'stderr'].map((each) => `-D${each}.encoding=UTF-8`);
+  const options = ['-XX:TieredStopAtLevel=1', ...encodings, ...classPath];
+  // Kafka 3.8.0's SASL needs the older JDK.
+  const env = name === 'Logins' ? process.env : defaultJdkEnv();
   const main = inPackage ? `${inPackage}.${name}` : name;
   return new Promise((resolve) => {
     const child = execFile(
       'java',
       [...options, main, ...args],
-      { cwd, timeout: 150_000 },
+      { cwd, env, timeout: 150_000 },
       (_, stdout, stderr) => resolve({ stdout, stderr, exitCode: child.exitCode! }),
     );
     child.stdin!.on('error', () => {}).end(typedInput);

@@ -2,6 +2,7 @@ import { parseProperties } from '../../../base/properties.ts';
 import type { AbstractMap } from '../jdk/abstract-map.ts';
 import { castFailure } from '../jdk/exceptions.ts';
 import { Properties } from '../jdk/maps.ts';
+import { compareTo } from '../jdk/strings.ts';
 import { text as textOf } from '../jdk/texts.ts';
 import type { JvmHost } from './jvm-host.ts';
 
@@ -16,7 +17,7 @@ const unicodeEscape = (char: string): string =>
   `\\u${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
 const letters: Readonly<Record<string, string>> = { '\t': 't', '\n': 'n', '\r': 'r', '\f': 'f' };
 
-/** Returns what `store` writes, in the order of Java 17. For a stream of bytes, it escapes all but ASCII. */
+/** Returns what `store` writes, sorted by name. For a stream of bytes, it escapes all but ASCII. */
 export function storedProperties(
   jvm: { nowMs(): number },
   properties: Properties,
@@ -30,6 +31,7 @@ export function storedProperties(
   };
   const entries = properties
     .entries()
+    .toSorted((one, other) => compareTo(String(one.key), String(other.key)))
     .map(
       ({ key, value }) =>
         `${escaped(key, /[ \\\t\n\r\f=:#!]/g)}=${escaped(value, /^ |[\\\t\n\r\f=:#!]/g)}`,

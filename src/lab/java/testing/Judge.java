@@ -39,7 +39,7 @@ public class Judge {
     for (var name : input.get("classes")) {
       var directory = new File("" + results.size());
       var found = new DiagnosticCollector<JavaFileObject>();
-      javac.getTask(null, files, found, List.of("-proc:none"), null, files.getJavaFileObjects(directory.listFiles())).call();
+      javac.getTask(null, files, found, List.of("-proc:none", "--release", "17"), null, files.getJavaFileObjects(directory.listFiles())).call();
       var error = found.getDiagnostics().stream().filter(each -> each.getKind() == Diagnostic.Kind.ERROR).findFirst();
       results.add(error.isPresent()
           ? List.of("rejected", error.get().getMessage(Locale.ROOT).lines().limit(2).reduce("", String::concat), "" + error.get().getLineNumber())

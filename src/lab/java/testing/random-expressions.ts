@@ -76,7 +76,7 @@ const forms: Readonly<Record<string, string>> = {
     new StringBuilder(<String>).append(<number>).insert(0, <Object>).reverse().toString(); list.toString(); map.toString()
     new TreeMap<>(map).toString(); set.toString(); Arrays.toString(numbers); Arrays.toString(bytes); pick(<number>); pick(<Object>)
     shape.describe(); shape.toString(); Level.values()[<int> & 3].label(); new Pair(<long>, <Object>).toString(); Late.text
-    switch (<int> & 3) { case 0 -> <String>:: case 1, 2 -> "few":: default -> { yield <String>:: } }
+    switch (<int> & 3) { case 0 -> <String>:: case 1, 2 -> "few":: default -> { yield (String) <String>:: } }
     list.stream().distinct().sorted().map(it -> "#" + it).collect(Collectors.joining())
     BigDecimal.valueOf(<long>, 2).divide(BigDecimal.valueOf(<constant>), 3, RoundingMode.HALF_EVEN).toString()`,
   Object:

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { defaultJdkEnv } from '../../../testing/processes/reference-jdk.ts';
 import { RandomExpressions, variables } from './random-expressions.ts';
 
 const statements = [
@@ -116,11 +117,12 @@ export function outputsOnJvm(seeds: readonly number[]): readonly string[] {
       `public class All { public static void main(String[] args) {\n${calls.join('\n')} } }`,
     );
     for (const seed of seeds) writeFileSync(join(cwd, `Seed${seed}.java`), randomProgram(seed));
-    execFileSync('javac', ['-encoding', 'UTF-8', '-nowarn', 'All.java'], { cwd, stdio: 'pipe' });
+    const env = defaultJdkEnv();
+    execFileSync('javac', ['--release', '17', '-nowarn', 'All.java'], { cwd, env, stdio: 'pipe' });
     execFileSync(
       'sh',
       ['-c', 'java -XX:TieredStopAtLevel=1 -XX:-OmitStackTraceInFastThrow All > out.txt'],
-      { cwd },
+      { cwd, env },
     );
     return readFileSync(join(cwd, 'out.txt'), 'utf8').split(`${separator}\n`).slice(0, -1);
   } finally {

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fetchStreamsJars } from '../../../testing/processes/apache-kafka.ts';
+import { defaultJdkEnv } from '../../../testing/processes/reference-jdk.ts';
 import { type Rows, rows as usualRows } from './programs.ts';
 
 /**
@@ -31,12 +32,13 @@ export function runJava(programs: readonly string[], rows: Rows = usualRows): st
       'java',
       [
         '-XX:TieredStopAtLevel=1',
+        '--enable-native-access=ALL-UNNAMED',
         '-Dfile.encoding=UTF-8',
         '-Duser.timezone=UTC',
         ...classPath,
         'judge.Judge',
       ],
-      { cwd },
+      { cwd, env: defaultJdkEnv() },
     );
     return JSON.parse(readFileSync(join(cwd, 'output.json'), 'utf8'));
   } finally {
