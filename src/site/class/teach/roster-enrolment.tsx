@@ -47,7 +47,7 @@ export function Enrolment({ view, roster, onImported }: EnrolmentProps): VNode {
   return (
     <RequestForm
       label={fill(texts.addPeople, { count: people.length })}
-      actions={<span class="teach-locks">{texts.importLocks}</span>}
+      actions={!view.room.isLocked && <span class="teach-locks">{texts.importLocks}</span>}
       read={() => (people.length === 0 ? texts.noPeople : send)}
     >
       {roster.doubts.map((doubt, at) => (
