@@ -119,6 +119,10 @@ class ScriptWriter {
       this.#note({ reason: 'gapUnfit', subject });
       return false;
     }
+    // A program that has read a line needs a moment to act on it, unless more input follows.
+    const isInput = 'input' in action || ('press' in action && action.press === 'Ctrl-D');
+    if ('input' in (this.actions.at(-1) ?? {}) && !isInput)
+      this.#waitedMs = Math.max(this.#waitedMs, pauseMsMin);
     if (this.actions.length > 0 && pauseMsMin <= this.#waitedMs) {
       this.actions.push({ pause: Math.min(pauseMsMax, Math.ceil(this.#waitedMs / 100) * 100) });
       if (pauseMsMax < this.#waitedMs) this.#note({ reason: 'gapLongWait' });
