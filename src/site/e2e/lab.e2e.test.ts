@@ -34,7 +34,7 @@ describe('with the network off', () => {
     const { page } = opened;
     await untilScreen(page, firstPrompt);
     expect(await page.locator('[data-status]').textContent()).toBe(
-      'Private window: your work is deleted when you close it.',
+      'Private window: closing it deletes your work.',
     );
     await page.locator('lab-command').first().getByRole('button', { name: 'Run' }).click();
     await untilScreen(page, /cd \$KAFKA_HOME\s+\[learner@worker1 kafka_2\.13-3\.8\.0\]\$/);

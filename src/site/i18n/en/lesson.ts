@@ -102,7 +102,7 @@ export const en = {
   labFailed: 'The lab did not start: {reason}',
   tryAgain: 'Try again',
   inTab: 'Runs in this tab. Your work is saved.',
-  inPrivateWindow: 'Private window: your work is deleted when you close it.',
+  inPrivateWindow: 'Private window: closing it deletes your work.',
   partlyKept: 'Your newest records are not saved.',
   inTabNotKept: 'Runs in this tab. Your work is lost when you leave.',
   webcontainer: 'Runs in a WebContainer. Your work is saved.',
