@@ -19,7 +19,8 @@ const ofJdk = `io.EOFException io.FileNotFoundException io.IOException io.UTFDat
   lang.StringIndexOutOfBoundsException lang.UnsupportedOperationException lang.VirtualMachineError
   nio.BufferOverflowException nio.BufferUnderflowException nio.InvalidMarkException nio.ReadOnlyBufferException
   nio.file.FileAlreadyExistsException nio.file.FileSystemException nio.file.NoSuchFileException text.ParseException
-  time.DateTimeException time.format.DateTimeParseException util.ConcurrentModificationException
+  time.DateTimeException time.format.DateTimeParseException time.temporal.UnsupportedTemporalTypeException
+  time.zone.ZoneRulesException util.ConcurrentModificationException
   util.EmptyStackException util.FormatFlagsConversionMismatchException util.IllegalFormatConversionException
   util.IllegalFormatException util.IllegalFormatPrecisionException util.InputMismatchException
   util.MissingFormatArgumentException util.MissingFormatWidthException util.NoSuchElementException

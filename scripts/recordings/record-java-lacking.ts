@@ -15,7 +15,7 @@ import { useDefaultJdk } from '../../src/testing/processes/reference-jdk.ts';
 // A method of a newer Java is a limit of the lab, not the learner's mistake.
 useDefaultJdk();
 
-const argumentsMax = 7;
+const argumentsMax = 16;
 const listOf = (names: readonly string[]): string => [...new Set(names)].sort().join(' ');
 
 /** Whether a parameter of the tables takes all that Java's does. */

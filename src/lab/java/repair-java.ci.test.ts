@@ -110,6 +110,8 @@ test.each([
   ['pattern', 'in.mapValues((k, v) -> v.split("(?i)É"));'],
   ['text', 'String s = "" + Pattern.compile("a");'],
   ['pattern', 'String.format("%tY", 1L);'],
+  ['invalidPattern', '"a".split("(a");'],
+  ['unsupported', 'AutoCloseable door = () -> {};'],
   ['unsupported', 'class Own extends org.apache.kafka.clients.consumer.RangeAssignor {}'],
 ])('%s: %s keeps the program from running', (kind, statements) => {
   const { findings, code } = translateJava(programWith(statements), lab);

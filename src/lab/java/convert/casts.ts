@@ -13,7 +13,7 @@ const instances = (names: string, from = 'Java'): Record<string, string> =>
 const tests: Readonly<Record<string, string>> = {
   ...instances(`Integer Short Byte Double Float Character Duration Instant BigDecimal ByteBuffer Optional HashMap
     LinkedHashMap TreeMap TreeSet Properties Collection Entry LinkedList StringBuilder JsonNode JsonElement
-    JsonObject JsonArray JsonPrimitive JsonNull`),
+    JsonObject JsonArray JsonPrimitive JsonNull LocalDate LocalTime LocalDateTime ZonedDateTime ZoneId ZoneOffset`),
   ...instances(
     'Thread TopicPartition ProducerRecord ConsumerRecords KafkaProducer KafkaConsumer',
     'Jvm',

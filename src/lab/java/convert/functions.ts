@@ -26,9 +26,14 @@ import { isStatement, readReference } from './shapes.ts';
 import { braces, computed, type Value } from './value.ts';
 import { parametersOf, typeOfParameter } from './variables.ts';
 
+/** Java takes a lambda for these interfaces too. */
+const needsClass = /^(AutoCloseable|Closeable|Comparable|Iterable)$/;
+
 /** Returns the signature of a function that goes to `expected`, and notes how it may block and what it may throw. */
 function enter(node: Node, expected: Type, { classes, program }: Scope): readonly Type[] {
-  const signature = classes.signatureOf(expected) ?? node.refuse('unknownType', node.text);
+  const signature = classes.signatureOf(expected);
+  if (signature === undefined)
+    return node.refuse(needsClass.test(expected.name) ? 'unsupported' : 'unknownType', node.text);
   const method = classes.functionalMethodOf(expected);
   const thrown =
     expected.name === 'Callable'

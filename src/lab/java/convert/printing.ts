@@ -7,7 +7,7 @@ import { computed, stringLiteral, type Value } from './value.ts';
 
 /** The lab's objects of these classes would print otherwise than Java's. */
 const unprintable =
-  /^(TimeUnit|ChronoUnit|Pattern|Matcher|DecimalFormat|Locale|TimeZone|Calendar|ZonedDateTime|DateTimeFormatter|Optional(Int|Long|Double)|OffsetSpec|NewPartitions|RecordsToDelete|DeletedRecords|ReflectType|TypeToken|Gson(Builder)?|JsonParser|AlterConfigOp|\w*Future(Task)?|\w*Executor\w*|\w*Lock|Semaphore|CountDownLatch|\w*Windows|Bytes|ClassLoader|Enumeration|Scanner|RecordMetadata)$/;
+  /^(TimeUnit|ChronoUnit|Pattern|Matcher|DecimalFormat|Locale|TimeZone|Calendar|DateTimeFormatter|Optional(Int|Long|Double)|OffsetSpec|NewPartitions|RecordsToDelete|DeletedRecords|ReflectType|TypeToken|Gson(Builder)?|JsonParser|AlterConfigOp|\w*Future(Task)?|\w*Executor\w*|\w*Lock|Semaphore|CountDownLatch|\w*Windows|Bytes|ClassLoader|Enumeration|Scanner|RecordMetadata)$/;
 
 /** These are plain objects, so only the static type tells how they print. */
 const printers: Readonly<Record<string, string>> = {

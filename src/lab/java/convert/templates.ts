@@ -1,3 +1,4 @@
+import { InexactError } from '../jdk/exceptions.ts';
 import { pattern } from '../jdk/matcher.ts';
 import { boxed, isPrimitive, typeOf, unknown } from '../library/types.ts';
 import { binaryNameOf, classAround } from './class-names.ts';
@@ -17,7 +18,6 @@ const filters: Readonly<Record<string, (value: Value, scope: Scope) => Value>> =
   // The name of the class around the call.
   caller: ({ node }) => stringLiteral(node, binaryNameOf(classAround(node) ?? node)),
   int: (value) => castTo(typeOf('int'), value),
-  // A generic method takes an int[] as one object, and not as its elements.
   // The elements of any array, each as an object.
   boxes(value) {
     const { node, type, code } = value;
@@ -96,13 +96,13 @@ export function fillTemplate(
 }
 
 function regExp({ node, constant, code }: Value): Value {
+  const whenRun = computed(node, 'Pattern', `Java.pattern(${code})`);
   try {
-    return computed(
-      node,
-      'Pattern',
-      constant === undefined ? `Java.pattern(${code})` : `(${pattern(constant)})`,
-    );
+    return constant === undefined ? whenRun : computed(node, 'Pattern', `(${pattern(constant)})`);
   } catch (error) {
-    return node.refuse('pattern', (error as Error).message.replace(/^This lab.*|\n.*/s, ''));
+    const reason = (error as Error).message.replace(/^This lab.*|\n.*/s, '');
+    if (error instanceof InexactError) return node.refuse('pattern', reason);
+    // The program may expect the exception.
+    return node.enclosing('TryStatement') ? whenRun : node.refuse('invalidPattern', reason);
   }
 }

@@ -77,10 +77,6 @@ export class ConcurrentModificationException extends Error {
   override readonly name = 'ConcurrentModificationException';
 }
 
-export class DateTimeParseException extends Error {
-  override readonly name = 'DateTimeParseException';
-}
-
 export class NoSuchElementException extends Error {
   override readonly name = 'NoSuchElementException';
 }

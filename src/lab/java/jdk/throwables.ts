@@ -42,7 +42,6 @@ export const exceptions: Record<string, ExceptionClass> = {
   'java.lang.StringIndexOutOfBoundsException': own.StringIndexOutOfBoundsException,
   'java.lang.UnsupportedOperationException': UnsupportedOperationException,
   'java.io.IOException': own.IOException,
-  'java.time.format.DateTimeParseException': own.DateTimeParseException,
   'java.util.ConcurrentModificationException': own.ConcurrentModificationException,
   'java.util.NoSuchElementException': own.NoSuchElementException,
   'com.fasterxml.jackson.core.JsonParseException': own.JsonParseException,

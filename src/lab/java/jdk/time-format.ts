@@ -1,10 +1,10 @@
 // SimpleDateFormat and DateTimeFormatter. convert/time-patterns.ts lets only the letters pass that are exact here.
 import { SimpleDateFormat } from '../../../base/java/simple-date-format.ts';
-import { DateTimeParseException, InexactError, notNull, RuntimeException } from './exceptions.ts';
+import { type DateTime, type LocalKind, ZonedDateTime } from './date-time.ts';
+import { InexactError, notNull } from './exceptions.ts';
 import { exception } from './throwables.ts';
-import { DateTime, offsetMinutes } from './time.ts';
-
-type Kind = DateTime['kind'];
+import { isoLayouts, type Layout, layoutOf, parseLocal } from './time-parse.ts';
+import { systemZone, type ZoneId } from './zones.ts';
 
 const lettersOf = (pattern: string): string => pattern.replace(/'.*?'/g, ' ');
 
@@ -12,7 +12,7 @@ const lettersOf = (pattern: string): string => pattern.replace(/'.*?'/g, ' ');
 export class DateFormat {
   readonly #letters: string;
   readonly #format: SimpleDateFormat;
-  zone = 'UTC';
+  zone: ZoneId = systemZone;
 
   constructor(pattern: string) {
     this.#letters = lettersOf(pattern);
@@ -20,23 +20,19 @@ export class DateFormat {
   }
 
   parse(text: string): Date {
-    refuseToRead(/[YwWFuzG]/, this.#letters);
+    const [unread] = /[YwWFuzG]/.exec(this.#letters) ?? [];
+    if (unread) throw new InexactError(`The lab cannot read a time whose pattern has ${unread}.`);
     const date = this.#format.parse(notNull(text));
     if (!date) throw exception('java.text.ParseException', `Unparseable date: "${text}"`);
     const hasZone = /[XZ]/.test(this.#letters);
-    return hasZone ? date : new DateTime('LocalDateTime', date.getTime()).toInstant(this.zone);
+    return hasZone ? date : new Date(this.zone.epochMsOf(date.getTime(), true));
   }
 
   format(date: Date): string {
-    if (this.#letters.includes('z') && this.zone !== 'UTC')
+    if (this.#letters.includes('z') && this.zone.id !== 'UTC')
       throw new InexactError(`The lab does not have the name of the time zone ${this.zone}.`);
-    return this.#format.format(date, offsetMinutes(this.zone, date));
+    return this.#format.format(date, this.zone.offsetMinutesAt(date.getTime()));
   }
-}
-
-function refuseToRead(unread: RegExp, letters: string): void {
-  const [found] = unread.exec(letters) ?? [];
-  if (found) throw new InexactError(`The lab cannot read a time whose pattern has ${found}.`);
 }
 
 /** Follows the milliseconds once for each digit that a fraction drops. */
@@ -55,68 +51,65 @@ const lacks = {
   LocalDate: /[HhkKmsSaXZ]/,
   LocalTime: /[yuYMdDEXZ]/,
   LocalDateTime: /[XZ]/,
+  Instant: /(?!S)[a-zA-Z]/,
+};
+
+const fieldNames: Readonly<Record<string, string>> = {
+  ...{ y: 'YearOfEra', u: 'Year', Y: 'WeekBasedYear[WeekFields[SUNDAY,1]]', M: 'MonthOfYear' },
+  ...{ d: 'DayOfMonth', D: 'DayOfYear', E: 'DayOfWeek', H: 'HourOfDay', h: 'ClockHourOfAmPm' },
+  ...{ k: 'ClockHourOfDay', K: 'HourOfAmPm', m: 'MinuteOfHour', s: 'SecondOfMinute' },
+  ...{ S: 'NanoOfSecond', a: 'AmPmOfDay', X: 'OffsetSeconds', Z: 'OffsetSeconds' },
+};
+
+/** `~` ends a fraction that loses its last zeros. */
+const isoPatterns: Readonly<Record<LocalKind, string>> = {
+  LocalDate: 'uuuu-MM-dd',
+  LocalTime: 'HH:mm:ss.SSS~',
+  LocalDateTime: "uuuu-MM-dd'T'HH:mm:ss.SSS~",
 };
 
 export class DateTimeFormatter {
   readonly #pattern: string;
-  readonly #letters: string;
   readonly #format: SimpleDateFormat;
-  readonly #zone: string | undefined;
+  readonly #zone: ZoneId | undefined;
+  #layout: Layout | undefined;
 
-  /** In `pattern`, `~` ends a fraction that loses its last zeros, as in the ISO formats. */
-  constructor(pattern: string, zone?: string) {
+  constructor(pattern: string, zone?: ZoneId, layout?: Layout) {
     this.#pattern = pattern;
-    this.#letters = lettersOf(pattern);
     this.#format = new SimpleDateFormat(inOldLetters(pattern));
-    this.#zone = zone;
+    [this.#zone, this.#layout] = [zone, layout];
   }
 
-  withZone(zone: string): DateTimeFormatter {
-    return new DateTimeFormatter(this.#pattern, zone);
+  static iso(kind: LocalKind): DateTimeFormatter {
+    return new DateTimeFormatter(isoPatterns[kind], undefined, isoLayouts[kind]);
   }
 
-  /** Unlike SimpleDateFormat, it takes only what it would write. */
-  parse(kind: Kind, text: string): DateTime {
-    if (this.#pattern.endsWith('~')) return DateTime.parse(kind, text);
-    const letters = this.#letters;
-    refuseToRead(/[YDkK]|(?<!S)SS?(?!S)|(?<![yu])(y|u|yyy|uuu)(?![yu])/, letters);
-    const date = this.#format.parse(notNull(text));
-    // A year of two digits is in this century.
-    if (date && /(?<![yu])[yu]{2}(?![yu])/.test(letters))
-      date.setUTCFullYear(2000 + (date.getUTCFullYear() % 100));
-    if (date && this.#format.format(date) === text && this.#hasFieldsOf(kind))
-      return new DateTime(kind, date.getTime());
-    if (date && /[XZ]/.test(letters))
-      throw new InexactError(`The lab cannot read the zone of ${text}.`);
-    const [fraction] = /S{4,}/.exec(letters) ?? [];
-    if (fraction && new RegExp(`\\d{${fraction.length}}`).test(text))
-      throw new InexactError(`The lab cannot read ${text}: its times end at the millisecond.`);
-    throw new DateTimeParseException(`Text '${text}' could not be parsed`);
+  withZone(zone: ZoneId | null): DateTimeFormatter {
+    return new DateTimeFormatter(this.#pattern, zone ?? undefined, this.#layout);
+  }
+
+  /** Returns the milliseconds of a local time. */
+  parse(kind: LocalKind, text: string): number {
+    this.#layout ??= layoutOf(this.#pattern);
+    return parseLocal(kind, text, this.#layout);
   }
 
   format(time: Date | DateTime): string {
     const text = this.#write(time).replace(/\d\d\ue000\ue000|\d\ue000/g, '');
-    return this.#pattern.endsWith('.SSS~') ? text.replace(/\.?0{0,3}~$/, '') : text;
-  }
-
-  #hasFieldsOf(kind: Kind): boolean {
-    const has = (...fields: readonly RegExp[]) => fields.every((each) => each.test(this.#letters));
-    const hasDate = kind === 'LocalTime' || has(/[yu]/, /M/, /d/);
-    return hasDate && (kind === 'LocalDate' || has(/H/) || has(/h/, /a/));
+    return this.#layout?.isStrict ? text.replace(/\.?0{0,3}~$/, '') : text;
   }
 
   #write(time: Date | DateTime): string {
-    if (time instanceof Date) {
-      if (this.#zone === undefined)
-        throw new RuntimeException('Unsupported field: an Instant needs withZone');
-      return this.#format.format(time, offsetMinutes(this.#zone, time));
-    }
-    if (time.kind === 'ZonedDateTime')
-      return this.#zone
-        ? this.#write(time.toInstant())
-        : this.#format.format(time.toInstant(), time.offsetMinutes);
-    const [letter] = lacks[time.kind].exec(this.#letters) ?? [];
-    if (letter) throw new RuntimeException(`Unsupported field: a ${time.kind} has no ${letter}`);
-    return this.#format.format(time.local);
+    const instant = time instanceof ZonedDateTime ? time.instant : time;
+    const zone = this.#zone ?? (time instanceof ZonedDateTime ? time.zone : undefined);
+    if (instant instanceof Date && zone)
+      return this.#format.format(instant, zone.offsetMinutesAt(instant.getTime()));
+    const kind = instant instanceof Date ? 'Instant' : (instant.kind as LocalKind);
+    const [letter] = lacks[kind].exec(lettersOf(this.#pattern)) ?? [];
+    if (!letter) return this.#format.format(instant instanceof Date ? instant : instant.local);
+    if (zone && /[XZ]/.test(letter))
+      throw new InexactError('The lab cannot write the offset of a local time. Use atZone.');
+    const message = `Unsupported field: ${fieldNames[letter]}`;
+    throw exception('java.time.temporal.UnsupportedTemporalTypeException', message);
   }
 }

@@ -17,8 +17,8 @@ const forUnits = (line: (name: string, ms: number) => string): string =>
 function shifts(name: string, unit: string, ms: number): string {
   const isDays = unit === 'Days';
   if (unit === 'Millis' || name === (isDays ? 'LocalTime' : 'LocalDate')) return '';
-  return `this plus${unit}(long) → $0.as('${name}', $1 * ${ms})
-  this minus${unit}(long) → $0.as('${name}', $1 * -${ms})`;
+  return `this plus${unit}(long) → new Java.${name}($0.localMs + $1 * ${ms})
+  this minus${unit}(long) → new Java.${name}($0.localMs - $1 * ${ms})`;
 }
 
 const dateFields = `  int getYear() → $0.local.getUTCFullYear()
@@ -29,17 +29,20 @@ const timeFields = ['Hour', 'Minute', 'Second']
   .join('\n');
 const bothFields = `${dateFields}
 ${timeFields}
-  LocalDate toLocalDate() → $0.as('LocalDate')
-  LocalTime toLocalTime() → $0.as('LocalTime')`;
+  LocalDate toLocalDate() → new Java.LocalDate($0.localMs)
+  LocalTime toLocalTime() → new Java.LocalTime($0.localMs)`;
 
-const temporal = (name: string): string => `${name} : Temporal, Comparable<${name}>
-  static this now([ZoneId]) → Java.DateTime.of('${name}', new Date(), $*)
-  static this ofInstant(Instant, ZoneId) → Java.DateTime.of('${name}', $*)
-  String format(DateTimeFormatter) → $1.format($0)`;
+const monthShifts = (name: string): string =>
+  Object.entries({ plusMonths: 1, minusMonths: -1, plusYears: 12, minusYears: -12 })
+    .map(([method, by]) => `  this ${method}(long) → new Java.${name}($0.localMsAfter($1 * ${by}))`)
+    .join('\n');
 
-const local = (name: string): string => `${temporal(name)}
-  static this parse(String) → Java.DateTime.parse('${name}', $1)
-  static this parse(String, DateTimeFormatter) → $2.parse('${name}', $1)
+const local = (name: string): string => `${name} : Temporal, Comparable<${name}>
+  static this now([ZoneId]) → new Java.${name}(new Java.ZonedDateTime(new Date(), $*).localMs)
+  static this ofInstant(Instant, ZoneId) → new Java.${name}(new Java.ZonedDateTime($*).localMs)
+  static this parse(String) → new Java.${name}(Java.parseLocal('${name}', $1))
+  static this parse(String, DateTimeFormatter) → new Java.${name}($2.parse('${name}', $1))
+  String format(DateTimeFormatter) → $1.format($0)
 ${forUnits((unit, ms) => shifts(name, unit, ms))}
   boolean isBefore(${name}) → $0.compareTo($1) < 0
   boolean isAfter(${name}) → $0.compareTo($1) > 0`;
@@ -93,36 +96,49 @@ Instant : Temporal, Comparable<Instant>
   this truncatedTo(ChronoUnit) → Java.truncated($0, $1)
   boolean isBefore(Instant) → $0.getTime() < $1.getTime()
   boolean isAfter(Instant) → $0.getTime() > $1.getTime()
-  ZonedDateTime atZone|atOffset(ZoneId) → Java.DateTime.of('ZonedDateTime', $0, $1)
+  ZonedDateTime atZone|atOffset(ZoneId) → new Java.ZonedDateTime($0, $1)
 ZoneId
-  static this of(String) → $1
-  static this systemDefault() → 'UTC'
+  static this of(String) → Java.ZoneId.of($1)
+  static this systemDefault() → Java.systemZone
+  String getId() → $0.id
 ZoneOffset : ZoneId
-  static this UTC → 'Z'
-  static this of(String) → $1
-  static this ofHours(int) → Java.padNumber(String($1), '+', 0)
+  static this UTC → new Java.ZoneOffset(0)
+  static this of(String) → Java.ZoneOffset.of($1)
+  static this ofHours(int) → new Java.ZoneOffset(60 * $1)
 ${local('LocalDate')}
-  static this of(int, int, int) → Java.DateTime.ofFields('LocalDate', [$*])
-  LocalDateTime atStartOfDay() → $0.as('LocalDateTime')
+  static this of(int, int, int) → new Java.LocalDate(Java.dateMs($*))
+  LocalDateTime atStartOfDay() → new Java.LocalDateTime($0.localMs)
+  ZonedDateTime atStartOfDay(ZoneId) → new Java.LocalDateTime($0.localMs).atZone($1)
+  LocalDateTime atTime(int, int, [int]) → new Java.LocalDateTime($0.localMs + Java.timeMs($*))
 ${dateFields}
+${monthShifts('LocalDate')}
 ${local('LocalTime')}
+  static this of(int, int, [int]) → new Java.LocalTime(Java.timeMs($*))
 ${timeFields}
-  LocalDateTime atDate(LocalDate) → $0.as('LocalDateTime', $1.local.getTime())
+  LocalDateTime atDate(LocalDate) → new Java.LocalDateTime($0.localMs + $1.localMs)
 ${local('LocalDateTime')}
-  static this of(int, int, int, int, int, [int]) → Java.DateTime.ofFields('LocalDateTime', [$*])
+  static this of(int, int, int, int, int, [int]) → Java.LocalDateTime.of($*)
   ZonedDateTime atZone(ZoneId)
-  long toEpochSecond(ZoneOffset) → Math.floor($0.toInstant($1) / 1000)
+  long toEpochSecond(ZoneOffset) → Math.floor($0.atZone($1).instant / 1000)
+  Instant toInstant(ZoneOffset) → $0.atZone($1).instant
 ${bothFields}
-  Instant toInstant(ZoneOffset)
-${temporal('ZonedDateTime')}
+${monthShifts('LocalDateTime')}
+ZonedDateTime : Temporal, Comparable<ZonedDateTime>
+  static this now([ZoneId]) → new Java.ZonedDateTime(new Date(), $*)
+  static this ofInstant(Instant, ZoneId) → new Java.ZonedDateTime($*)
+  static this of(LocalDateTime, ZoneId) → $1.atZone($2)
+  this withZoneSameInstant(ZoneId) → new Java.ZonedDateTime($0.instant, $1)
+  ZoneId getZone() → $0.zone
+  ZoneOffset getOffset() → $0.offset
+  String format(DateTimeFormatter) → $1.format($0)
 ${bothFields}
-  LocalDateTime toLocalDateTime() → $0.as('LocalDateTime')
-  Instant toInstant()
-  long toEpochSecond() → Math.floor($0.toInstant() / 1000)
+  LocalDateTime toLocalDateTime() → new Java.LocalDateTime($0.localMs)
+  Instant toInstant() → $0.instant
+  long toEpochSecond() → Math.floor($0.instant / 1000)
 DateTimeFormatter
-  static this ISO_LOCAL_DATE → new Java.DateTimeFormatter('yyyy-MM-dd')
-  static this ISO_LOCAL_TIME → new Java.DateTimeFormatter('HH:mm:ss.SSS~')
-  static this ISO_LOCAL_DATE_TIME → new Java.DateTimeFormatter("yyyy-MM-dd'T'HH:mm:ss.SSS~")
+  static this ISO_LOCAL_DATE → Java.DateTimeFormatter.iso('LocalDate')
+  static this ISO_LOCAL_TIME → Java.DateTimeFormatter.iso('LocalTime')
+  static this ISO_LOCAL_DATE_TIME → Java.DateTimeFormatter.iso('LocalDateTime')
   static this ofPattern(String) → new Java.DateTimeFormatter($1:timePattern)
   static this ofPattern(String, Locale) → new Java.DateTimeFormatter(($2:english, $1:timePattern))
   this withZone(ZoneId)
@@ -139,7 +155,7 @@ Calendar
   Date getTime() → new Date($0)
   long getTimeInMillis() → $0.getTime()
 TimeZone
-  static this getTimeZone(String) → $1
+  static this getTimeZone(String) → Java.ZoneId.ofTimeZone($1)
 DateFormat
   String format(Date)
   String format(long) → $0.format(new Date($1))

@@ -60,7 +60,8 @@ export const advice = {
   unknownMethod:
     'The lab does not have {}, or not in this form. Ctrl-Space after the dot lists the methods that it has.',
   text: 'The type {} would print differently. Build the text from its parts.',
-  pattern: 'This pattern is invalid, or the lab cannot read it. {}',
+  pattern: 'The lab cannot read this pattern. {}',
+  invalidPattern: 'This pattern throws a PatternSyntaxException: {}',
   unsupported:
     'The lab cannot run this as Java does. Write it another way, or use your own JVM: Options > Connect local programs.',
   abstract: '{} is abstract, so it cannot be used like this.',
