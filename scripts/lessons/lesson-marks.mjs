@@ -69,7 +69,9 @@ async function problemOf(page, facts) {
   if (text === undefined) return undefined;
   const pane = page.locator(`[data-pane="${inPane}"]`);
   const root = inPane === 'preview' ? pane.frameLocator('iframe') : pane;
-  if (inPane === 'preview') await logIn(root);
+  // The page may be reloading or behind another tab. The next look clicks the mark again.
+  const failure = inPane === 'preview' && (await logIn(root, 5_000).catch((error) => error));
+  if (failure) return `cannot log in: ${failure.message}`;
   const marked = root.locator('[data-pointed-at]', { hasText: text });
   const count = await marked.count();
   // The pane lists a routine request only after the reader has chosen its API, as the text says.

@@ -116,12 +116,12 @@ async function widenFor(part: Locator, frame: Locator): Promise<void> {
 }
 
 /** Uses EFAK's default login, as the lessons do. */
-export async function logIn(frame: FrameLocator): Promise<void> {
+export async function logIn(frame: FrameLocator, timeout = 30_000): Promise<void> {
   const password = frame.locator('input[type=password]');
   if (!(await password.isVisible())) return;
-  await frame.locator('input').first().fill('admin');
-  await password.fill('123456');
-  await password.press('Enter');
+  await frame.locator('input').first().fill('admin', { timeout });
+  await password.fill('123456', { timeout });
+  await password.press('Enter', { timeout });
 }
 
 async function capture(part: Locator, words: Locator = part): Promise<Taken> {
