@@ -41,6 +41,18 @@ test('the offer names the program that it would replace, and declining keeps it'
   });
 });
 
+test('a command does not run by itself with a program that the earlier steps have replaced', async () => {
+  const { page } = await site.open('/en/04-streams/02-wordcount-dsl/#strange');
+  await page.evaluate('lab.exec("echo // mine >> ~/wordcount/WordCount.ts")');
+  const command = page.locator('#strange lab-command').first();
+  await command.locator('[data-action=run]').click();
+  await command.getByRole('button', { name: 'Start from this step', exact: true }).click();
+  await command.getByText('Make this step’s changes').waitFor({ timeout: 120_000 });
+  expect(await command.locator('.run-badge[data-state=passed]').count()).toBe(0);
+  await command.locator('[data-action=run]').click();
+  await command.getByText('Done', { exact: true }).waitFor();
+});
+
 test('the offer goes away once the step’s own menu has done the earlier steps', async () => {
   const { page } = await site.open('/en/04-streams/02-wordcount-dsl/#run');
   const command = page.locator('#run lab-command').last();

@@ -58,7 +58,7 @@ export function unfold(step: Locator): Promise<void> {
 }
 
 /** Clicks *Run* once its terminal is free, and accepts an offer to do earlier steps. Rejects if the command does not start. */
-export async function start(click: Click): Promise<void> {
+export async function start(click: Click, editAgain?: () => Promise<void>): Promise<void> {
   const { element, choice, line } = click;
   const phaseAfter = async (button: string): Promise<string | null> => {
     await element.locator(button).first().click();
@@ -68,6 +68,10 @@ export async function start(click: Click): Promise<void> {
   await choice?.check();
   await until(async () => (await phaseAfter('[data-action="run"]')) !== 'busy', busyMsMax, 1_000);
   if ((await phaseOf(click)) === 'early') await phaseAfter('[data-result] button');
+  if ((await phaseOf(click)) === 'replaced') {
+    await editAgain?.();
+    await phaseAfter('[data-action="run"]');
+  }
   if ((await phaseOf(click)) === 'busy')
     throw new Error(
       `${line}: an earlier command still runs in this terminal. Give this <Command> another terminal or "interrupt", or put a <Stop> before it.`,

@@ -38,7 +38,9 @@ export async function followText(
   let shown: Outcome | undefined;
   for (const [at, { clicks, rest }] of passages.entries()) {
     await observer.beforePassage?.();
-    await runAll(clicks, passages.slice(at + 1), observer);
+    const earlier = passages.slice(0, at).flatMap((passage) => passage.rest);
+    const editAgain = () => readOn(page, id, earlier, {});
+    await runAll(clicks, passages.slice(at + 1), observer, editAgain);
     await observer.beforeHandwork?.(at);
     if (hasActions) await readOn(page, id, rest, observer);
     else if (hasSolution) shown = await press(step, 'solve');
@@ -80,6 +82,7 @@ async function runAll(
   clicks: readonly Click[],
   later: readonly Passage[],
   observer: Observer,
+  editAgain: () => Promise<void>,
 ): Promise<void> {
   for (const click of clicks) {
     const screen = (): Promise<string> => callLab(click.element.page(), 'screen', click.terminal);
@@ -87,7 +90,7 @@ async function runAll(
       click,
       later.flatMap((passage) => passage.clicks),
     );
-    await start(click);
+    await start(click, editAgain);
     // A reader sees a program's first lines before moving on.
     if (!(await until(() => hasEnded(click), limitMs))) await untilSteady(screen, 1_000);
     if ((await badgeOf(click)) === 'failed') {

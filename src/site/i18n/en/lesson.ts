@@ -78,6 +78,9 @@ export const en = {
   needsEarlier: 'This command builds on steps that have not been done in this lab: {steps}.',
   earlierReplace: 'The solutions replace {paths}. Your version stays in the file’s menu.',
   doEarlier: 'Start from this step, then run',
+  doEarlierOnly: 'Start from this step',
+  editAgain:
+    'The earlier steps are done. Make this step’s changes in {paths}, then run the command.',
   runAnyway: 'Run anyway',
   runElsewhere: 'Run in another terminal',
   stopAndRun: 'Press Ctrl-C there, then run',

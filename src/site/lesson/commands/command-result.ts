@@ -27,8 +27,8 @@ export function showBadge(command: HTMLElement, state: string, label: string): H
   return badge;
 }
 
-/** `early` and `busy` await the learner's choice. `refused` has its reason below the command. */
-export type Phase = 'waiting' | 'running' | 'ended' | 'early' | 'busy' | 'refused';
+/** `early` and `busy` await the learner's choice. `refused` has its reason below the command, and `replaced` asks for an edit. */
+export type Phase = 'waiting' | 'running' | 'ended' | 'early' | 'busy' | 'refused' | 'replaced';
 
 /** Says how far the last click has got, for programs that follow the text. */
 export function setPhase(command: HTMLElement, phase: Phase): void {

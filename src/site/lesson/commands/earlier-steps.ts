@@ -79,13 +79,20 @@ export function offerEarlierSteps(block: Block, early: TooEarly, runAgain: () =>
     setPhase(command, 'waiting');
     say(command, `${text.lookingBack} …`);
     const checklists = await loadChecklists(lab, context);
-    if (await checklists.start(stepId, 'enter', (progress) => say(command, progress))) run();
-    else offerEarlierSteps(block, early, runAgain);
+    if (!(await checklists.start(stepId, 'enter', (progress) => say(command, progress))))
+      offerEarlierSteps(block, early, runAgain);
+    else if (programs.length === 0) run();
+    else {
+      // The command would run without the change that the learner has just made for this step.
+      entered.add(stepId);
+      setPhase(command, 'replaced');
+      say(command, fill(text.editAgain, { paths: list(programs) }));
+    }
   };
   setPhase(command, 'early');
   questions.set(command, steps.at(-1)?.id);
   say(command, sentences.filter(Boolean).join(' '));
-  addButton(command, text.doEarlier, () => {
+  addButton(command, programs.length === 0 ? text.doEarlier : text.doEarlierOnly, () => {
     catchUp().catch((error: Error) => say(command, error.message));
   });
   addButton(command, text.runAnyway, run);
