@@ -110,12 +110,11 @@ test('the registry accepts the unusual schemas that Apache Avro accepts, and fin
   expect(printed.filter((each) => each !== 'refused').length).toBeGreaterThan(100);
 });
 
-test('1,000 generated schemas in three spellings are the same exactly if Apache Avro prints them alike', ({
+test('1,000 generated schemas in three spellings are the same exactly if Apache Avro prints them alike', async ({
   skip,
 }) => {
   const random = new SeededRandom(1);
-  const schemas = fc
-    .sample(numbers, { seed: 1, numRuns: 1_000, unbiased: true })
+  const schemas = (await fc.sample(numbers, { seed: 1, numRuns: 1_000, unbiased: true }))
     .flatMap((choices) =>
       [1, 2, 3].map(() => respell(schemaOf(choices), (n) => random.uint32() % n)),
     )
@@ -129,14 +128,14 @@ test('1,000 generated schemas in three spellings are the same exactly if Apache 
   expect(new Set(schemas).size).toBeGreaterThan(2 * new Set(printed).size);
 });
 
-test('verdicts on 6,000 generated pairs equal those of Apache Avro', ({ skip }) => {
-  const pairs = fc
-    .sample(fc.tuple(numbers, numbers), { seed: 1, numRuns: 6_000, unbiased: true })
-    .map(([one, other]) =>
-      [one, one.map((each, at) => (other[at] < 1_500 ? other[at] : each))].map((choices) =>
-        JSON.stringify(schemaOf(choices)),
-      ),
-    );
+test('verdicts on 8,000 generated pairs equal those of Apache Avro', async ({ skip }) => {
+  const pairs = (
+    await fc.sample(fc.tuple(numbers, numbers), { seed: 1, numRuns: 8_000, unbiased: true })
+  ).map(([one, other]) =>
+    [one, one.map((each, at) => (other[at] < 1_500 ? other[at] : each))].map((choices) =>
+      JSON.stringify(schemaOf(choices)),
+    ),
+  );
   const verdicts = askAvro('Verdicts.java', pairs.flat(), skip);
   const reasons = pairs.map(([reader, writer]) =>
     incompatibility(parseAvro(reader), parseAvro(writer)),
@@ -151,7 +150,7 @@ test('verdicts on 6,000 generated pairs equal those of Apache Avro', ({ skip }) 
 
 test('Python’s confluent-kafka evolves a schema', async () => {
   const PYTHONPATH = join(projectRoot, '.cache', 'confluent-kafka');
-  const install = ['-m', 'pip', 'install', '-q', '-t', PYTHONPATH, 'confluent-kafka[avro]==2.12.2'];
+  const install = ['-m', 'pip', 'install', '-q', '-t', PYTHONPATH, 'confluent-kafka[avro]==2.17.0'];
   if (!existsSync(PYTHONPATH)) execFileSync('python3', install);
   const kafka = await startKafka({ schemaRegistry: true });
   onTestFinished(kafka.stop);
