@@ -44,8 +44,9 @@ export function parseDouble(text: string | null): number {
   const number = trim(notNull(text));
   if (number === '') throw new NumberFormatException('empty String');
   if (/^[+-]?0x.*p/i.test(number)) throw new InexactError(`Cannot read the digits of "${text}"`);
+  if (/^[+-]?\d*\.\d*\./.test(number)) throw new NumberFormatException('multiple points');
   if (!/^[+-]?(NaN|Infinity|(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?[dDfF]?)$/.test(number))
-    throw notANumber(number);
+    throw notANumber(notNull(text));
   return Number.parseFloat(number);
 }
 

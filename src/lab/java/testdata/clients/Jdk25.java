@@ -21,6 +21,7 @@ public class Jdk25 {
   static void numbers() {
     show(() -> 2e23 + " " + 1700000000000123456.0 + " " + Double.MIN_VALUE + " " + 2 * Double.MIN_VALUE);
     show(() -> (float) Integer.MAX_VALUE + " " + (float) (1L << 53) + " " + String.format("%.1f", 2e23));
+    for (String text : List.of(" 5x ", "1.2.3", " 1.5 ")) show(() -> Double.parseDouble(text));
     for (float power = 1.4e-45f; power <= 3e38f; power *= 2) System.out.print(power + " ");
     System.out.println();
   }
