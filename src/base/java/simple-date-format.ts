@@ -1,11 +1,12 @@
 import { JavaError } from './java-error.ts';
 
 const dayMs = 86_400_000;
-const months =
+export const months: readonly string[] =
   'January February March April May June July August September October November December'.split(
     ' ',
   );
-const weekdays = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
+export const weekdays: readonly string[] =
+  'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 
 /** The letters that stand for a number. Weeks are those of the United States. */
 const numbers: Readonly<Record<string, (date: Date) => number>> = {

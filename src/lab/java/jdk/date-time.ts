@@ -1,4 +1,5 @@
 // LocalDate, LocalTime, LocalDateTime and ZonedDateTime, to the millisecond.
+import { months } from '../../../base/java/simple-date-format.ts';
 import { nameClasses } from './classes.ts';
 import { castFailure, notNull } from './exceptions.ts';
 import * as longs from './longs.ts';
@@ -7,10 +8,6 @@ import { compareTo } from './strings.ts';
 import { systemZone, timeFailure, type ZoneId, ZoneOffset } from './zones.ts';
 
 export const dayMs = 86_400_000;
-export const monthNames: readonly string[] =
-  'January February March April May June July August September October November December'.split(
-    ' ',
-  );
 
 const timeOfDayMs = (ms: number): number => ((ms % dayMs) + dayMs) % dayMs;
 
@@ -26,7 +23,7 @@ export const daysIn = (year: number, month: number): number =>
 
 /** Throws DateTimeException. */
 export function dateMs(year: number, month: number, day: number): number {
-  const name = monthNames[inRange('MonthOfYear', month, 1, 12) - 1];
+  const name = months[inRange('MonthOfYear', month, 1, 12) - 1];
   if (inRange('DayOfMonth', day, 1, 31) <= daysIn(year, month))
     return new Date(0).setUTCFullYear(year, month - 1, day);
   throw timeFailure(
@@ -43,6 +40,7 @@ export function timeMs(hour = 0, minute = 0, second = 0): number {
 }
 
 export abstract class DateTime {
+  abstract readonly kind: LocalKind | 'ZonedDateTime';
   /** Its fields in UTC are the local ones. */
   readonly local: Date;
 
@@ -60,10 +58,10 @@ export abstract class DateTime {
   }
 
   /** Returns the local time some months later. A day that this month lacks becomes its last. */
-  localMsAfter(months: number): number {
+  localMsAfter(monthCount: number): number {
     const [year, month, day] = this.dateFields;
-    const last = daysIn(year, month + months);
-    return new Date(this.local).setUTCFullYear(year, month + months - 1, Math.min(day, last));
+    const last = daysIn(year, month + monthCount);
+    return new Date(this.local).setUTCFullYear(year, month + monthCount - 1, Math.min(day, last));
   }
 
   /** Java returns the difference of the first field of the date that differs. */
@@ -89,8 +87,6 @@ export abstract class DateTime {
   toString(): string {
     return this.local.toISOString().replace(/((:00)?\.000)?Z/, '');
   }
-
-  abstract readonly kind: LocalKind | 'ZonedDateTime';
 }
 
 export type LocalKind = 'LocalDate' | 'LocalTime' | 'LocalDateTime';

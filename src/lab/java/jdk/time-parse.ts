@@ -1,5 +1,6 @@
 // Reads times as a DateTimeFormatter does.
-import { dateMs, dayMs, daysIn, inRange, type LocalKind, monthNames, timeMs } from './date-time.ts';
+import { months, weekdays } from '../../../base/java/simple-date-format.ts';
+import { dateMs, dayMs, daysIn, inRange, type LocalKind, timeMs } from './date-time.ts';
 import { InexactError, notNull } from './exceptions.ts';
 import { exception } from './throwables.ts';
 import { timeFailure, ZoneOffset } from './zones.ts';
@@ -13,7 +14,6 @@ export interface Layout {
 
 type Fields = Readonly<Record<string, string | undefined>>;
 
-const weekdays = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 const offsets: Readonly<Record<string, string>> = {
   XX: 'Z|[+-]\\d{4}',
   XXX: 'Z|[+-]\\d\\d:\\d\\d',
@@ -33,7 +33,7 @@ function expressionOf(run: string, following: number): string {
   if (letter === 'a') return '(?<a>[AP]M)';
   if (/[XZ]/.test(letter)) return offsets[run] ?? '[+-]\\d{4}';
   if (!isNumber(run)) {
-    const names = letter === 'E' ? weekdays : monthNames;
+    const names = letter === 'E' ? weekdays : months;
     return `(?<${letter}>${names.map((name) => (width < 4 ? name.slice(0, 3) : name)).join('|')})`;
   }
   if (letter === 'y' && width === 2) return '(?<yy>\\d\\d)';
@@ -92,7 +92,7 @@ function fieldsIn(text: string, parts: readonly RegExp[]): Fields {
 function dateOf({ y, yy, M, d, E }: Fields, isStrict: boolean): number | undefined {
   if ((y ?? yy) === undefined || M === undefined || d === undefined) return undefined;
   const year = Number(y ?? `20${yy}`);
-  const month = /\d/.test(M) ? Number(M) : 1 + monthNames.findIndex((name) => name.startsWith(M));
+  const month = /\d/.test(M) ? Number(M) : 1 + months.findIndex((name) => name.startsWith(M));
   const day = Number(d);
   const ms = dateMs(year, month, isStrict || day > 31 ? day : Math.min(day, daysIn(year, month)));
   if (E === undefined || weekdays[new Date(ms).getUTCDay()]?.startsWith(E)) return ms;
