@@ -8,7 +8,7 @@ const beginnersErrors = [
   /static context/,
   /missing return|lambda body is n|bad return type.*missing/,
   /not (have been )?initialized/,
-  /assign a value to final|might (already have been|be) assigned/,
+  /assign a value to (static )?final|might (already have been|be) assigned/,
   /effectively final/,
   /cannot be converted|bad operand/,
   /unreported exception/,
