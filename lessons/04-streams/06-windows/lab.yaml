@@ -161,7 +161,7 @@ steps:
         terminal: program
       - |-
         # Three cakes in an hour without earlier sales. The fourth closes their window.
-        h=$(kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic sales --from-beginning --timeout-ms 3000 2> /dev/null | awk -F ':' 'BEGIN {h = 10} h < $1 + 0 {h = $1 + 0} END {print h + 1}'); printf '%s cake\n' $h:00:01 $h:00:02 $h:00:03 $h:30:00 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
+        h=$(kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic sales --from-beginning --timeout-ms 3000 2> /dev/null | awk -F ':' 'BEGIN {h = 10} h < $1 + 0 && $1 + 0 < 24 {h = $1 + 0} END {print h + 1}'); printf '%s cake\n' $h:00:01 $h:00:02 $h:00:03 $h:30:00 | kafka-console-producer.sh --bootstrap-server worker1:9092 --topic sales
       - kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic receipts --partition 0 --offset earliest --max-messages 1
     undo:
       - pkill -f '^(node|java) .*Sales'; while pgrep -f '^(node|java) .*Sales' > /dev/null; do sleep 0.2; done
