@@ -67,7 +67,7 @@ test('a new course with the guide’s lesson passes its check, and works below a
   const mistyped = examples[lab].replace('kafka-topics.sh', 'kafka-topic.sh');
   course.write({ ...examples, [lab]: `${mistyped}downloads: [efak-web-3.0.2-bin.tar.gz]\n` });
   expect(await course.run('npm run build', 1)).toMatch(
-    /02-keys.lab\.yaml:7: start\.2: exited with code 127/,
+    /02-keys.lab\.yaml:8: start\.2: exited with code 127/,
   );
   course.write({
     [lab]: examples[lab].replace('checks:\n', '$&      keyed: {code: allKeyed, with: prices}\n'),
