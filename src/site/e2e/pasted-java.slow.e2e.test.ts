@@ -106,7 +106,7 @@ test('pasted Java runs as Java, restarts on save, and names its own lines', asyn
   for (const key of ['ArrowLeft', 'Backspace', '9', 'Control+s']) await page.keyboard.press(key);
   await page.locator('.program-status', { hasText: 'Saved and restarted' }).waitFor();
   await send('rice');
-  await expect.poll(screen).toMatch(/begin 9, end 4.*App\.java:36\)/);
+  await expect.poll(screen).toMatch(/Range \[9, 4\) out of bounds.*App\.java:36\)/);
 
   const { stdout, stderr } = await page.evaluate(
     (script) => lab.exec(script),
