@@ -6,6 +6,8 @@ import { exception } from './throwables.ts';
 
 const dayMs = 86_400_000;
 
+const twoDigits = (value: number): string => String(Math.abs(value)).padStart(2, '0');
+
 export const timeFailure = (message: string): Error =>
   exception('java.time.DateTimeException', message);
 
@@ -75,7 +77,7 @@ export class ZoneOffset extends ZoneId {
       );
     if (Math.abs(minutes) > 18 * 60)
       throw timeFailure('Zone offset not in valid range: -18:00 to +18:00');
-    const size = new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+    const size = `${twoDigits(hours)}:${twoDigits(minutes % 60)}`;
     super(minutes === 0 ? 'Z' : (minutes < 0 ? '-' : '+') + size);
     this.minutes = minutes + 0;
   }
@@ -119,8 +121,19 @@ const regions = new Map<string, ZoneId>([['UTC', systemZone]]);
 function regionOf(id: string): ZoneId | undefined {
   const clock = regions.has(id) ? undefined : clockOf(id);
   if (clock === undefined) return regions.get(id);
-  const offsetMinutesAt = (epochMs: number): number =>
+  const read = (epochMs: number): number =>
     ZoneOffset.of(/GMT([-+:\d]*)/.exec(clock.format(epochMs))?.[1] || 'Z').minutes;
+  // Intl is slow, so it is asked about each midnight once, and again only on a day when the clocks change.
+  const byDay = new Map<number, number>();
+  const atMidnight = (day: number): number => {
+    const minutes = byDay.get(day) ?? read(day * dayMs);
+    byDay.set(day, minutes);
+    return minutes;
+  };
+  const offsetMinutesAt = (epochMs: number): number => {
+    const day = Math.floor(epochMs / dayMs);
+    return atMidnight(day) === atMidnight(day + 1) ? atMidnight(day) : read(epochMs);
+  };
   return regions.set(id, new ZoneRegion(id, offsetMinutesAt)).get(id);
 }
 
