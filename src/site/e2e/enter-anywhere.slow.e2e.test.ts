@@ -47,7 +47,7 @@ test('a command does not run by itself with a program that the earlier steps hav
   const command = page.locator('#strange lab-command').first();
   await command.locator('[data-action=run]').click();
   await command.getByRole('button', { name: 'Start from this step', exact: true }).click();
-  await command.getByText('Make this step’s changes').waitFor({ timeout: 120_000 });
+  await command.getByText('The lab is ready for this step').waitFor({ timeout: 120_000 });
   expect(await command.locator('.run-badge[data-state=passed]').count()).toBe(0);
   await command.locator('[data-action=run]').click();
   await command.getByText('Done', { exact: true }).waitFor();

@@ -86,7 +86,7 @@ export const zh: LessonTexts = {
   earlierReplace: '参考答案会替换 {paths}，你的版本可以从文件菜单找回。',
   doEarlier: '从这一步开始，然后运行',
   doEarlierOnly: '从这一步开始',
-  editAgain: '前面的步骤已经做完。请在 {paths} 里完成这一步的修改，再运行这条命令。',
+  editAgain: '实验环境已就绪，{paths} 已被替换。如果你为这一步改过它，请重新修改，再运行这条命令。',
   runAnyway: '直接运行',
   runElsewhere: '在另一个终端中运行',
   stopAndRun: '按 Ctrl-C 中断后运行',
