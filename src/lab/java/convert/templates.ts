@@ -42,14 +42,14 @@ const filters: Readonly<Record<string, (value: Value, scope: Scope) => Value>> =
   decimalPattern: (value) =>
     /^(#+,(###|##0)|#*0+|#+)(\.(0+#*|#+))?%?$/.test(value.constant ?? '')
       ? value
-      : value.node.refuse('pattern'),
+      : value.node.refuse(value.constant === undefined ? 'patternLiteral' : 'pattern'),
   // Any other format is checked when it is used.
   format(value) {
     const [lacking] =
       /%(\d+\$|<)?[-+ 0,]*([#(][^a-z]*.|\d*(\.\d+)?[gat])/i.exec(
         value.constant?.replaceAll('%%', '') ?? '',
       ) ?? [];
-    return lacking ? value.node.refuse('pattern', lacking) : value;
+    return lacking ? value.node.refuse('patternPart', lacking) : value;
   },
   datePattern,
   timePattern,

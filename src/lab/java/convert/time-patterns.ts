@@ -4,9 +4,10 @@ import type { Value } from './value.ts';
 const only =
   (known: RegExp) =>
   (value: Value): Value => {
-    const runs = (value.constant ?? '[').replace(/'.*?'/g, ' ').match(/([a-zA-Z[\]{}#'])\1*/g);
+    if (value.constant === undefined) return value.node.refuse('patternLiteral');
+    const runs = value.constant.replace(/'.*?'/g, ' ').match(/([a-zA-Z[\]{}#'])\1*/g);
     const other = runs?.find((each) => !known.test(each));
-    return other ? value.node.refuse('pattern', value.constant && other) : value;
+    return other ? value.node.refuse('patternPart', other) : value;
   };
 
 /** For SimpleDateFormat. */

@@ -5,6 +5,7 @@ import { castFailure, notNull } from './exceptions.ts';
 import * as longs from './longs.ts';
 import { hashCode } from './objects.ts';
 import { compareTo } from './strings.ts';
+import { dateAt, isoText } from './time.ts';
 import { systemZone, timeFailure, type ZoneId, ZoneOffset } from './zones.ts';
 
 export const dayMs = 86_400_000;
@@ -45,7 +46,7 @@ export abstract class DateTime {
   readonly local: Date;
 
   constructor(localMs: number) {
-    this.local = new Date(localMs);
+    this.local = dateAt(localMs);
   }
 
   get localMs(): number {
@@ -85,7 +86,7 @@ export abstract class DateTime {
   }
 
   toString(): string {
-    return this.local.toISOString().replace(/((:00)?\.000)?Z/, '');
+    return isoText(this.local).replace(/((:00)?\.000)?Z/, '');
   }
 }
 

@@ -94,7 +94,13 @@ export class DateTimeFormatter {
     return parseLocal(kind, text, this.#layout);
   }
 
+  toString(): never {
+    throw new InexactError('The lab cannot print a DateTimeFormatter.');
+  }
+
   format(time: Date | DateTime): string {
+    const year = (time instanceof Date ? time : time.local).getUTCFullYear();
+    if (year < 1 || year > 9999) throw new InexactError(`The lab cannot format the year ${year}.`);
     const text = this.#write(time).replace(/\d\d\ue000\ue000|\d\ue000/g, '');
     return this.#layout?.isStrict ? text.replace(/\.?0{0,3}~$/, '') : text;
   }

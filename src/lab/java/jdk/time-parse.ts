@@ -47,7 +47,8 @@ export function layoutOf(pattern: string): Layout {
   const parts = runs.map((run, at) => {
     const end = runs.findIndex((each, later) => later > at && !hasFixedWidth(each));
     const following = runs.slice(at + 1, end < 0 ? undefined : end).join('').length;
-    return new RegExp(expressionOf(run, following), 'y');
+    // Unlike `u`, `y` is a year of an era, which has no year 0.
+    return new RegExp(expressionOf(run, following) + (run[0] === 'y' ? '(?<era>)' : ''), 'y');
   });
   return { parts, isStrict: false };
 }
@@ -89,9 +90,11 @@ function fieldsIn(text: string, parts: readonly RegExp[]): Fields {
   return fields;
 }
 
-function dateOf({ y, yy, M, d, E }: Fields, isStrict: boolean): number | undefined {
+function dateOf({ y, yy, era, M, d, E }: Fields, isStrict: boolean): number | undefined {
   if ((y ?? yy) === undefined || M === undefined || d === undefined) return undefined;
   const year = Number(y ?? `20${yy}`);
+  if (year === 0 && era !== undefined)
+    throw timeFailure('Invalid value for YearOfEra (valid values 1 - 999999999/1000000000): 0');
   const month = /\d/.test(M) ? Number(M) : 1 + months.findIndex((name) => name.startsWith(M));
   const day = Number(d);
   const ms = dateMs(year, month, isStrict || day > 31 ? day : Math.min(day, daysIn(year, month)));

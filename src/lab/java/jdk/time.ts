@@ -1,8 +1,18 @@
 // Instant, which holds a Date, and Duration, which holds milliseconds.
 import { boxClass } from './boxes.ts';
+import { InexactError } from './exceptions.ts';
 import * as longs from './longs.ts';
 
 const floorMod = (a: number, b: number): number => Number(longs.floorMod(a, b));
+
+/** Throws InexactError for a time that JavaScript's Date cannot hold. */
+export function dateAt(epochMs: number): Date {
+  if (Math.abs(epochMs) <= 8.64e15) return new Date(epochMs);
+  throw new InexactError('The lab has no times more than 270,000 years from now.');
+}
+
+/** Java pads every year to four digits, and JavaScript pads one with a sign to six. */
+export const isoText = (date: Date): string => date.toISOString().replace(/(?<=^[+-])0{1,2}/, '');
 
 /** Converts between two units of TimeUnit, which are their milliseconds. */
 export function convertTime(amount: number, fromMs: number, toMs: number): longs.Long {
@@ -22,7 +32,7 @@ const hashOfMs = (ms: number): number =>
   0;
 
 export const Instant = boxClass<Date>('java.time.Instant', {
-  text: (date) => date.toISOString().replace('.000', ''),
+  text: (date) => isoText(date).replace('.000', ''),
   hash: (date) => hashOfMs(date.getTime()),
   compare: (a, b) => compareMs(a.getTime(), b.getTime()),
 });

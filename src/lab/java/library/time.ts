@@ -80,19 +80,19 @@ ${forUnits((name, ms) => `static this ${name.toUpperCase()} → ${ms}`)}
 Instant : Temporal, Comparable<Instant>
   static this EPOCH → new Date(0)
   static this now() → new Date()
-  static this ofEpochMilli(long) → new Date($1)
-  static this ofEpochSecond(long) → new Date($1 * 1000)
+  static this ofEpochMilli(long) → Java.dateAt($1)
+  static this ofEpochSecond(long) → Java.dateAt($1 * 1000)
   static this parse(String) → Java.parseInstant($1)
   long toEpochMilli() → $0.getTime()
   long getEpochSecond() → Math.floor($0.getTime() / 1000)
-  this plus(Duration) → new Date($0.getTime() + $1)
-  this minus(Duration) → new Date($0.getTime() - $1)
-  this plus(long, ChronoUnit) → new Date($0.getTime() + $1 * $2)
-  this minus(long, ChronoUnit) → new Date($0.getTime() - $1 * $2)
-  this minusMillis(long) → new Date($0.getTime() - $1)
-  this plusMillis(long) → new Date($0.getTime() + $1)
-  this plusSeconds(long) → new Date($0.getTime() + $1 * 1000)
-  this minusSeconds(long) → new Date($0.getTime() - $1 * 1000)
+  this plus(Duration) → Java.dateAt($0.getTime() + $1)
+  this minus(Duration) → Java.dateAt($0.getTime() - $1)
+  this plus(long, ChronoUnit) → Java.dateAt($0.getTime() + $1 * $2)
+  this minus(long, ChronoUnit) → Java.dateAt($0.getTime() - $1 * $2)
+  this minusMillis(long) → Java.dateAt($0.getTime() - $1)
+  this plusMillis(long) → Java.dateAt($0.getTime() + $1)
+  this plusSeconds(long) → Java.dateAt($0.getTime() + $1 * 1000)
+  this minusSeconds(long) → Java.dateAt($0.getTime() - $1 * 1000)
   this truncatedTo(ChronoUnit) → Java.truncated($0, $1)
   boolean isBefore(Instant) → $0.getTime() < $1.getTime()
   boolean isAfter(Instant) → $0.getTime() > $1.getTime()
@@ -144,7 +144,8 @@ DateTimeFormatter
   this withZone(ZoneId)
   String format(Temporal)
 Date : Comparable<Date>
-  new([long])
+  new()
+  new(long) → Java.dateAt($1)
   static this from(Instant) → new Date($1.getTime())
   long getTime()
   boolean before(Date) → $0.getTime() < $1.getTime()
@@ -158,7 +159,7 @@ TimeZone
   static this getTimeZone(String) → Java.ZoneId.ofTimeZone($1)
 DateFormat
   String format(Date)
-  String format(long) → $0.format(new Date($1))
+  String format(long) → $0.format(Java.dateAt($1))
   Date parse(String) throws ParseException
   void setTimeZone(TimeZone) → $0.zone = $1
 SimpleDateFormat : DateFormat

@@ -129,6 +129,11 @@ test.each([
   ['JsonParser.parseString("{a: 1, a: 2}")', 'a name twice'],
   ['JsonParser.parseString("{a: 1}").getAsJsonObject().keySet().remove("a")', 'Use add and remove'],
   ['LocalTime.parse("01.000001", DateTimeFormatter.ofPattern("HH.SSSSSS"))', 'the millisecond'],
+  ['Instant.ofEpochMilli(Long.MAX_VALUE)', 'no times more than'],
+  ['new Date(Long.MIN_VALUE)', 'no times more than'],
+  ['LocalDate.of(2024, 1, 1).plusYears(900000)', 'no times more than'],
+  ['LocalDate.of(56968, 1, 1).format(DateTimeFormatter.ISO_LOCAL_DATE)', 'the year 56968'],
+  ['String.valueOf(List.<Object>of(DateTimeFormatter.ISO_LOCAL_DATE))', 'cannot print'],
   ['new SimpleDateFormat("YYYY").parse("2024")', 'whose pattern has Y'],
 ])('%s stops the program, and names the limit', async (call, limit) => {
   const source = `public class Main {

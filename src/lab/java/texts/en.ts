@@ -61,6 +61,8 @@ export const advice = {
     'The lab does not have {}, or not in this form. Ctrl-Space after the dot lists the methods that it has.',
   text: 'The type {} would print differently. Build the text from its parts.',
   pattern: 'The lab cannot read this pattern. {}',
+  patternPart: 'The lab cannot read “{}” in this pattern.',
+  patternLiteral: 'The lab needs this pattern as a string literal or a constant.',
   invalidPattern: 'This pattern throws a PatternSyntaxException: {}',
   unsupported:
     'The lab cannot run this as Java does. Write it another way, or use your own JVM: Options > Connect local programs.',

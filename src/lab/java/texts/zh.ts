@@ -53,6 +53,8 @@ export const advice: typeof en.advice = {
   unknownMethod: '实验环境没有 {}，或者不支持这种用法。在点号后按 Ctrl-Space 可以列出可用的方法。',
   text: '{} 转成文本的结果会和 Java 不同，请用它的各个字段拼接。',
   pattern: '实验环境不支持这个模式串。{}',
+  patternPart: '实验环境不支持模式串里的“{}”。',
+  patternLiteral: '在实验环境里，这个模式串必须是字符串字面量或常量。',
   invalidPattern: '这个正则表达式不合法，会抛出 PatternSyntaxException：{}',
   unsupported:
     '实验环境无法像 Java 那样运行这种写法。请换一种写法，或通过“选项 > 连接本机程序”使用自己的 JVM。',

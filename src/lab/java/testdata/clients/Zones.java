@@ -58,6 +58,7 @@ public class Zones {
     show(() -> LocalDate.of(2023, 13, 1));
     show(() -> LocalDate.of(2023, 1, 0));
     show(() -> LocalDate.of(24, 1, 1));
+    show(() -> Instant.ofEpochSecond(1735576205120L) + " " + LocalDate.of(-5, 1, 1) + " " + LocalDate.of(123456, 1, 1));
     show(() -> LocalTime.of(24, 0));
     show(() -> LocalDateTime.of(2023, 1, 1, 1, 60));
     show(() -> DateTimeFormatter.ofPattern("yyyy").format(Instant.EPOCH));
@@ -73,7 +74,7 @@ public class Zones {
   }
 
   static void texts() {
-    read(DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.US), "2023-02-30", "2023-02-32", "2023-13-01", "2023-1-01", "20231-01-01", "2023-01-01 ", "");
+    read(DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.US), "2023-02-30", "2023-02-32", "0000-00-00", "2023-13-01", "2023-1-01", "20231-01-01", "2023-01-01 ", "");
     read(DateTimeFormatter.ofPattern("y/M/d", Locale.US), "2024/01/05", "24/1/5", "2024/1/x");
     read(DateTimeFormatter.ofPattern("yyyyMMddHHmmssSSS", Locale.US), "20240102030405678", "2024010203040567");
     read(DateTimeFormatter.ofPattern("yyyyMdd", Locale.US), "2024105");
