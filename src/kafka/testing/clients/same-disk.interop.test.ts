@@ -20,6 +20,9 @@ const properties = { 'offsets.topic.num.partitions': '7' };
 
 /** A broker that has just started may not lead its partitions yet. */
 const described = (topic: string) => expect.poll(() => describeTopic(topic));
+/** Its coordinator may still be loading, and kafkajs does not retry then. */
+const committed = (groupId: string) =>
+  expect.poll(() => fetchOffset(groupId), { message: groupId });
 
 beforeAll(async () => {
   if (apache !== undefined) broker = await BrokerProcess.start(brokerlab, properties);
@@ -39,7 +42,7 @@ describe.skipIf(apache === undefined)('one disk, ours and Apache Kafka 3.8.0 in 
       retention: '123456789',
       records: 5,
     });
-    expect(await committed('testgroup')).toBe('3');
+    await committed('testgroup').toBe('3');
     await commit('orders-tx');
     await makeTopic('theirs');
     await broker.kill('SIGTERM');
@@ -47,7 +50,7 @@ describe.skipIf(apache === undefined)('one disk, ours and Apache Kafka 3.8.0 in 
     await broker.restart();
     const expected = { partitions: 2, retention: '123456789', records: 5 };
     for (const topic of ['ours', 'theirs']) await described(topic).toEqual(expected);
-    expect(await committed('orders-tx')).toBe('3');
+    await committed('orders-tx').toBe('3');
   });
 
   test('after kill -9 each recovers what the other had written', async () => {
@@ -88,7 +91,7 @@ describe.skipIf(apache === undefined)('one disk, ours and Apache Kafka 3.8.0 in 
     for (const group of groups) await commit(group);
     await broker.kill('SIGTERM');
     await broker.restart(brokerlab);
-    for (const group of groups) expect(await committed(group), group).toBe('3');
+    for (const group of groups) await committed(group).toBe('3');
   });
 });
 
@@ -100,11 +103,12 @@ async function commit(groupId: string): Promise<void> {
   await admin.disconnect();
 }
 
-async function committed(groupId: string): Promise<string | undefined> {
+async function fetchOffset(groupId: string): Promise<string | undefined> {
   const admin = client().admin();
   await admin.connect();
-  const [offsets] = await admin.fetchOffsets({ groupId, topics: ['ours'] });
-  await admin.disconnect();
+  const [offsets] = await admin
+    .fetchOffsets({ groupId, topics: ['ours'] })
+    .finally(() => admin.disconnect());
   return offsets?.partitions.find(({ partition }) => partition === 0)?.offset;
 }
 
