@@ -80,7 +80,7 @@ export const en = {
   doEarlier: 'Start from this step, then run',
   doEarlierOnly: 'Start from this step',
   editAgain:
-    'The lab is ready for this step, and {paths} has been replaced. If you had changed it for this step, do that again. Then run the command.',
+    'The lab is ready for this step, and has replaced {paths}. If you had made this step’s changes, make them again. Then run the command.',
   runAnyway: 'Run anyway',
   runElsewhere: 'Run in another terminal',
   stopAndRun: 'Press Ctrl-C there, then run',
