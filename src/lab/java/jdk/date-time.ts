@@ -20,7 +20,7 @@ export function inRange(field: string, value: number, least: number, most: numbe
 }
 
 export const daysIn = (year: number, month: number): number =>
-  new Date(new Date(0).setUTCFullYear(year, month, 0)).getUTCDate();
+  dateAt(new Date(0).setUTCFullYear(year, month, 0)).getUTCDate();
 
 /** Throws DateTimeException. */
 export function dateMs(year: number, month: number, day: number): number {

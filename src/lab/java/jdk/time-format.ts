@@ -8,6 +8,14 @@ import { systemZone, type ZoneId } from './zones.ts';
 
 const lettersOf = (pattern: string): string => pattern.replace(/'.*?'/g, ' ');
 
+/** Before this day, Java's Date follows the Julian calendar. */
+const gregorianStartMs = Date.UTC(1582, 9, 15);
+
+function gregorian(date: Date): Date {
+  if (date.getTime() >= gregorianStartMs) return date;
+  throw new InexactError('The lab cannot read or print a Date before 1582-10-15.');
+}
+
 /** java.text.SimpleDateFormat. */
 export class DateFormat {
   readonly #letters: string;
@@ -24,6 +32,7 @@ export class DateFormat {
     if (unread) throw new InexactError(`The lab cannot read a time whose pattern has ${unread}.`);
     const date = this.#format.parse(notNull(text));
     if (!date) throw exception('java.text.ParseException', `Unparseable date: "${text}"`);
+    gregorian(date);
     const hasZone = /[XZ]/.test(this.#letters);
     return hasZone ? date : new Date(this.zone.epochMsOf(date.getTime(), true));
   }
@@ -31,7 +40,7 @@ export class DateFormat {
   format(date: Date): string {
     if (this.#letters.includes('z') && this.zone.id !== 'UTC')
       throw new InexactError(`The lab does not have the name of the time zone ${this.zone}.`);
-    return this.#format.format(date, this.zone.offsetMinutesAt(date.getTime()));
+    return this.#format.format(gregorian(date), this.zone.offsetMinutesAt(date.getTime()));
   }
 }
 

@@ -130,6 +130,7 @@ export function parseLocal(kind: LocalKind, text: string, layout = isoLayouts[ki
   try {
     return resolve(fields, kind, layout.isStrict);
   } catch (cause) {
+    if (cause instanceof InexactError) throw cause;
     throw failure(text, `: ${(cause as Error).message}`, cause as Error);
   }
 }

@@ -5,9 +5,9 @@ import * as longs from './longs.ts';
 
 const floorMod = (a: number, b: number): number => Number(longs.floorMod(a, b));
 
-/** Throws InexactError for a time that JavaScript's Date cannot hold. */
+/** Throws InexactError well before JavaScript's Date ends, so that a zone's offset still fits. */
 export function dateAt(epochMs: number): Date {
-  if (Math.abs(epochMs) <= 8.64e15) return new Date(epochMs);
+  if (Math.abs(epochMs) <= 8.53e15) return new Date(epochMs);
   throw new InexactError('The lab has no times more than 270,000 years from now.');
 }
 
@@ -48,6 +48,8 @@ function compareMs(a: number, b: number): number {
 }
 
 function durationText(ms: number): string {
+  if (Math.abs(ms) > Number.MAX_SAFE_INTEGER)
+    throw new InexactError('The lab cannot print a Duration of more than 285,000 years.');
   const parts = [
     [Math.trunc(ms / 3_600_000), 'H'],
     [Math.trunc(ms / 60_000) % 60, 'M'],
