@@ -97,6 +97,8 @@ describe('the tests of Till', () => {
 /** Why the programs cannot run in Java here, if so. */
 function compileJava(): string | undefined {
   if (spawnSync('java', ['-version']).status !== 0) return '(there is no Java here)';
+  // Maven would leave the jars of older versions on the class path.
+  rmSync(libraries, { recursive: true, force: true });
   mkdirSync(libraries, { recursive: true });
   const goals = ['compile', 'dependency:copy-dependencies', `-DoutputDirectory=${libraries}`];
   const result = spawnSync('mvn', ['-q', '-B', '-f', join(javaProject, 'pom.xml'), ...goals]);

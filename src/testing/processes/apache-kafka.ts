@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { projectRoot } from '../project-root.ts';
 import { fillOnce } from './fill-once.ts';
@@ -131,10 +131,18 @@ function fetchJars(release: Release): string | undefined {
   return hasJars(release) ? undefined : `Maven could not fetch Apache Kafka ${release.version}`;
 }
 
-/** Downloads the jars of a POM in `bench/apache-kafka`, unless `folder` exists. Returns the reason if it fails. */
+/**
+ * Downloads the jars of a POM in `bench/apache-kafka`, unless `folder` has those of the same POM. Returns the reason if
+ * it fails.
+ */
 export function fetchMavenJars(pomPath: string, folder: string): string | undefined {
   const pom = join(projectRoot, 'bench', 'apache-kafka', pomPath);
+  const text = readFileSync(pom, 'utf8');
+  const copy = join(folder, 'pom.xml');
+  if (existsSync(folder) && !(existsSync(copy) && readFileSync(copy, 'utf8') === text))
+    rmSync(folder, { recursive: true, force: true });
   return fillOnce(folder, (partial) => {
+    writeFileSync(join(partial, 'pom.xml'), text);
     const goal = ['dependency:copy-dependencies', `-DoutputDirectory=${partial}`];
     const result = spawnSync('mvn', ['-q', '-B', '-f', pom, ...goal]);
     if (result.error !== undefined) return 'there is no Maven here to fetch Apache Kafka with';
