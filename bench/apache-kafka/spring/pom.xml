@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.4.1</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>dev.brokerlab</groupId>
@@ -13,12 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.kafka</groupId>
-      <artifactId>spring-kafka</artifactId>
-      <version>3.3.1</version>
+      <artifactId>spring-boot-starter-kafka</artifactId>
     </dependency>
   </dependencies>
 </project>

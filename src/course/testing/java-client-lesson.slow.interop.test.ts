@@ -6,10 +6,13 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { fetchMavenJars } from '../../testing/processes/apache-kafka.ts';
 import { BrokerProcess } from '../../testing/processes/broker-process.ts';
+import { useDefaultJdk } from '../../testing/processes/reference-jdk.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 
+useDefaultJdk();
+
 const run = promisify(execFile);
-const libs = join(projectRoot, '.cache', 'spring-boot-3.4.1');
+const libs = join(projectRoot, '.cache', 'spring-boot');
 fetchMavenJars(join('spring', 'pom.xml'), libs);
 
 const part = join(projectRoot, 'lessons', '06-production');

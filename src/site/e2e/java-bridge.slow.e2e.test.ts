@@ -204,7 +204,7 @@ describe.skipIf('reason' in kafka)('Apache Kafka’s Java clients 3.8.0', () => 
 /** Boot 2.7 has no starter for Kafka, and cannot read the classes of Java 25. */
 const forBoot2 = (pom: string) =>
   pom
-    .replace('4.2.0', '2.7.18')
+    .replace('4.2.1', '2.7.18')
     .replace('>25<', '>17<')
     .replace(
       '-starter-kafka</artifactId>',
@@ -212,7 +212,7 @@ const forBoot2 = (pom: string) =>
     );
 
 test.for([
-  ['4.2.0', (pom: string) => pom],
+  ['4.2.1', (pom: string) => pom],
   ['2.7.18', forBoot2],
 ] as const)(
   'the lesson’s project bills its order with Spring Boot %s',

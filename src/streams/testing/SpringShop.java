@@ -5,13 +5,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.annotation.Bean;
+import org.springframework.kafka.annotation.BackOff;
 import org.springframework.kafka.annotation.DltHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.config.TopicBuilder;
 import org.springframework.kafka.core.KafkaAdmin.NewTopics;
 import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.retry.annotation.Backoff;
 
 /** Two Spring Boot applications in one JVM. The argument is the address of the broker. */
 public final class SpringShop {
@@ -24,7 +24,7 @@ public final class SpringShop {
       this.template = template;
     }
 
-    @RetryableTopic(attempts = "3", backoff = @Backoff(delay = 100, multiplier = 2))
+    @RetryableTopic(attempts = "3", backOff = @BackOff(delay = 100, multiplier = 2))
     @KafkaListener(topics = "orders", groupId = "orders")
     public void handle(ConsumerRecord<String, String> order) {
       template.send("attempts", order.value() + " in " + order.topic());

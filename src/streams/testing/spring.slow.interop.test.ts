@@ -12,16 +12,19 @@ import { eventually } from '../../testing/eventually.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
 import { fetchMavenJars } from '../../testing/processes/apache-kafka.ts';
 import { BrokerProcess } from '../../testing/processes/broker-process.ts';
+import { useDefaultJdk } from '../../testing/processes/reference-jdk.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 
-const libs = join(projectRoot, '.cache', 'spring-boot-3.4.1');
+useDefaultJdk();
+
+const libs = join(projectRoot, '.cache', 'spring-boot');
 const hasCompiler = spawnSync('javac', ['-version']).status === 0;
 if (hasCompiler) fetchMavenJars(join('spring', 'pom.xml'), libs);
 const reason = hasCompiler && existsSync(libs) ? '' : ' (needs a JDK and Maven)';
 
 const text = (bytes: Uint8Array | null | undefined) => new TextDecoder().decode(bytes ?? undefined);
 
-describe.skipIf(reason !== '')(`Spring Boot 3.4.1 with spring-kafka 3.3.1${reason}`, () => {
+describe.skipIf(reason !== '')(`Spring Boot with spring-kafka${reason}`, () => {
   let classes: string;
   let broker: BrokerProcess;
   let admin: Admin;
