@@ -14,5 +14,5 @@ updates:
     groups:
       compatible:
         update-types: [minor, patch]
-        # These are pinned for the reasons in docs/DEPENDENCIES.md, and get pull requests of their own.
-        exclude-patterns: ['@codemirror/view', jq-wasm]
+        # It is pinned for the reason in docs/DEPENDENCIES.md, and gets pull requests of its own.
+        exclude-patterns: [jq-wasm]
