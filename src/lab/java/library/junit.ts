@@ -17,7 +17,7 @@ const mixed = Object.entries({ long: 'Long', int: 'Integer', double: 'Double' })
     return `  static void assertEquals(${list}, [String]) → Jvm.assertions.equal(true, ${boxed('$1')}, ${boxed('$2')}, $*)`;
   });
 
-/** As much of JUnit 5 as the test of a topology needs. */
+/** As much of JUnit 6 as the test of a topology needs. */
 export const junit: string = `
 ${['Test', 'BeforeEach', 'AfterEach', 'BeforeAll', 'AfterAll', 'DisplayName', 'Disabled'].map((name) => `org.junit.jupiter.api.${name}`).join('\n')}
 org.junit.jupiter.api.function.Executable : Lambda<void>

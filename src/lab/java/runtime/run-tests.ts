@@ -1,4 +1,4 @@
-// Runs a class's tests as JUnit 5 does, and prints a line for each.
+// Runs a class's tests as JUnit 6 does, and prints a line for each.
 import { hashCode } from '../jdk/objects.ts';
 import { caught, stackTraceOf } from '../jdk/throwables.ts';
 import type { Jvm } from './jvm.ts';

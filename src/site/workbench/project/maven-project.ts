@@ -11,17 +11,17 @@ const localBroker = /^(localhost|127\.0\.0\.1):9092$/;
 /** The libraries that the lab has beside those of the course's project, by what shows their use. Logs go to SLF4J. */
 const libraries: readonly (readonly [RegExp, string])[] = [
   [/\blombok\./, 'org.projectlombok:lombok:1.18.48'],
-  [/\bcom\.alibaba\.fastjson\./, 'com.alibaba:fastjson:1.2.83'],
+  [/\bcom\.alibaba\.fastjson\./, 'com.alibaba:fastjson:1.2.84'],
   [/\bcom\.alibaba\.fastjson2\./, 'com.alibaba.fastjson2:fastjson2:2.0.67'],
   [
     /\bjsr310\.|\bfindAnd(Register|Add)Modules\b/,
-    'com.fasterxml.jackson.datatype:jackson-datatype-jsr310:2.23.0',
+    'com.fasterxml.jackson.datatype:jackson-datatype-jsr310:2.23.1',
   ],
-  [/\borg\.junit\.jupiter\./, 'org.junit.jupiter:junit-jupiter:5.14.5'],
+  [/\borg\.junit\.jupiter\./, 'org.junit.jupiter:junit-jupiter:6.1.3'],
   [/\bcom\.google\.gson\./, 'com.google.code.gson:gson:2.15.0'],
-  [/\borg\.apache\.logging\.log4j\.|@Log4j2\b/, 'org.apache.logging.log4j:log4j-to-slf4j:2.17.2'],
-  [/\borg\.apache\.log4j\.|@Log4j\b/, 'org.slf4j:log4j-over-slf4j:1.7.36'],
-  [/\borg\.apache\.commons\.logging\./, 'org.slf4j:jcl-over-slf4j:1.7.36'],
+  [/\borg\.apache\.logging\.log4j\.|@Log4j2\b/, 'org.apache.logging.log4j:log4j-to-slf4j:2.26.1'],
+  [/\borg\.apache\.log4j\.|@Log4j\b/, 'org.slf4j:log4j-over-slf4j:2.0.20'],
+  [/\borg\.apache\.commons\.logging\./, 'org.slf4j:jcl-over-slf4j:2.0.20'],
 ];
 
 function dependenciesOf(sources: readonly SourceFile[]): string {
