@@ -6,8 +6,11 @@ import { Consumer } from '../../kafka/client/consumer/consumer.ts';
 import { Producer } from '../../kafka/client/producer/producer.ts';
 import { localClientPorts } from '../../testing/local-node.ts';
 import { BrokerProcess } from '../../testing/processes/broker-process.ts';
+import { useDefaultJdk } from '../../testing/processes/reference-jdk.ts';
 import { projectRoot } from '../../testing/project-root.ts';
 import { Serdes } from '../records/serdes.ts';
+
+useDefaultJdk();
 
 const hasMaven = spawnSync('mvn', ['-version']).status === 0;
 if (!hasMaven) process.stderr.write('skipped: Flink (there is no Maven here)\n');
