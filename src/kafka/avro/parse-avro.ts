@@ -10,7 +10,7 @@ const namePattern = /^(?!.*[\u{10000}-\u{10ffff}])[\p{L}_][\p{L}\p{Nd}_]*$/u;
 const javaDouble = /^[-+]?(NaN|Infinity|(\d+\.?\d*|\.\d+)(e[-+]?\d+)?)$/i;
 
 /**
- * Parses a schema by the rules of Avro's Java library 1.12. `referenced` holds the schemas that define other named
+ * Parses a schema by the rules of Avro's Java library 1.12.0. `referenced` holds the schemas that define other named
  * types. Only a new schema has its defaults checked, because earlier releases stored some invalid ones. Throws
  * AvroError.
  */

@@ -69,10 +69,13 @@ function schemaOf(choices, place = 'T', isBranch = false) {
 
 const numbers = fc.array(fc.nat(10_000), { minLength: 101, maxLength: 101 });
 
+/** The registry accepts the schemas that Avro 1.12.0 accepts. Its verdicts are those of the latest release. */
+const poms = { 'Prints.java': 'avro-parser', 'Verdicts.java': 'avro' };
+
 /** Returns the lines that a program prints with Avro's Java library. */
 function askAvro(program, lines, skip) {
-  const jars = join(projectRoot, '.cache', 'avro-1.12.0');
-  const reason = fetchMavenJars('avro/pom.xml', jars);
+  const jars = join(projectRoot, '.cache', poms[program]);
+  const reason = fetchMavenJars(join(poms[program], 'pom.xml'), jars);
   skip(reason !== undefined, reason);
   const java = ['-cp', join(jars, '*'), join(import.meta.dirname, program)];
   const options = { input: lines.join('\n'), encoding: 'utf8', maxBuffer: 2 ** 28 };
