@@ -1,5 +1,7 @@
+import { StreamsException } from '../records/exceptions.ts';
 import { refusePromise } from '../records/promises.ts';
 import { definedResult } from '../records/undefined-value.ts';
+import { parameterCount } from './parameter-count.ts';
 
 /**
  * Java distinguishes a function of the value from one of key and value by its type. Here the number
@@ -8,7 +10,8 @@ import { definedResult } from '../records/undefined-value.ts';
 export type WithKey<K, V, R> = (readOnlyKey: K, value: V) => R;
 
 export function withKey<K, V, R>(mapper: ((value: V) => R) | WithKey<K, V, R>): WithKey<K, V, R> {
-  if (mapper.length >= 2 && !isBuiltIn(mapper)) return mapper as WithKey<K, V, R>;
+  if (!isBuiltIn(mapper) && takesKey('A value mapper', mapper, ['value']))
+    return mapper as WithKey<K, V, R>;
   const ofValue = mapper as (value: V) => R;
   return (_key, value) => ofValue(value);
 }
@@ -25,7 +28,22 @@ export function joinerWithKey(
 ): (key: unknown, value: unknown, other: unknown) => unknown {
   type Any = (...values: unknown[]) => unknown;
   const any = synchronous(`The joiner of ${operator}`, joiner as unknown as Any);
-  return joiner.length >= 3 ? any : (_key, value, other) => any(value, other);
+  const hasKey = takesKey(`The joiner of ${operator}`, joiner, ['value', 'other']);
+  return hasKey ? any : (_key, value, other) => any(value, other);
+}
+
+/** Whether a callback has a parameter for the key before those for `values`. Throws StreamsException if a default leaves that open. */
+function takesKey(
+  name: string,
+  callback: (...values: never[]) => unknown,
+  values: readonly string[],
+): boolean {
+  if (callback.length > values.length) return true;
+  if (parameterCount(callback) <= values.length) return false;
+  const list = values.join(', ');
+  throw new StreamsException(
+    `${name} has a parameter with a default, so its first parameter could be the key or the value. Write "(key, ${list}) => …" or "(${list}) => …" without defaults, and use "??" in the body.`,
+  );
 }
 
 /** True for functions such as `JSON.parse` and `parseInt`. Their second parameter is an option. */

@@ -128,6 +128,41 @@ test('built-in functions get the value, and bound ones the key too', () => {
   expect(driver.pipe(['7', '10']).read()).toEqual(['7=10', '7="10"', '7=10', '7=10', '7=710']);
 });
 
+describe('a parameter with a default', () => {
+  type Mapper = (...values: string[]) => unknown;
+  const mapping = (mapper: Mapper): TextDriver =>
+    new TextDriver((b) => input(b).mapValues(mapper).mapValues(String).to('out'));
+
+  test.each<Mapper>([
+    (_key, coupon = 'none') => coupon,
+    async (_key = ')', coupon = '') => coupon,
+    function label([first, second], coupon = '') {
+      return `${first}${second}${coupon}`;
+    },
+  ])('is refused where it hides whether the key comes first: %s', (mapper) => {
+    expect(() => mapping(mapper)).toThrow('could be the key or the value');
+  });
+
+  test.each<Mapper>([
+    (value = 'a, b') => value,
+    (value = ['a', 'b'].join(',')) => value,
+    (value, ..._rest) => value,
+    ([first, second = '']) => first + second,
+    (_key, value, _unused = '') => value,
+    new Function('return value => Math.max(value, 1)')(),
+    new Function('value /* , other = 1 */,', 'return value'),
+  ])('is accepted elsewhere: %s', (mapper) => {
+    expect(mapping(mapper).pipe(['7', '10']).read()).toEqual(['7=10']);
+  });
+
+  test('is refused as the third one of a joiner', () => {
+    const joiner = (_key: string, value: string, other = 'none'): string => value + other;
+    expect(() => new TextDriver((b) => input(b).leftJoin(b.table('other'), joiner))).toThrow(
+      'The joiner of leftJoin has a parameter with a default',
+    );
+  });
+});
+
 describe('Serdes.JSON', () => {
   const read = (data: string) =>
     json.deserializer().deserialize('', new TextEncoder().encode(data));
