@@ -1,8 +1,8 @@
-// How a withdrawal takes back everything that an import has changed. A mark stays, because the marker has typed it.
+// How a withdrawal takes back everything that an import has changed, with the marks and accepted times for its file.
 import type { ClassEvent, LearnerState } from '../core/class-event.ts';
 import type { StepFact } from '../grades/step-facts.ts';
 import { importIdOf, removeFacts } from '../people/add-facts.ts';
-import { asEarlier, type Rechecks, repairTimeOf } from './submission-changes.ts';
+import { asEarlier, type Rechecks, repairTimeOf, withoutMarkOf } from './submission-changes.ts';
 import { gradedVersionOf, submittedVersionsOf } from './versions.ts';
 import type { BeforeImport, Submission, SubmittedVersion } from './work-schemas.ts';
 
@@ -18,14 +18,39 @@ export function stateBeforeImport(submission: Submission): BeforeImport {
 }
 
 export function withdrawImport(learner: LearnerState, event: Withdrawal): void {
-  const { [event.assignment]: submission = {}, ...others } = learner.submissions;
-  const version = submittedVersionsOf(submission).find(({ blob }) => blob.id === event.handIn);
+  const versions = submittedVersionsOf(learner.submissions[event.assignment] ?? {});
+  const version = versions.find(({ blob }) => blob.id === event.handIn);
   if (version === undefined) return;
+  const timesBefore = doneTimesOf(learner);
   const lost = removeFacts(learner, event.steps, (fact) => hasBrought(version, fact));
   learner.withdrawnSteps = [...new Set([...(learner.withdrawnSteps ?? []), ...lost])];
-  const rest = withoutVersion(submission, version, event.fallback);
+  const timesLeft = doneTimesOf(learner);
+  dropAcceptedTimes(learner, (atMs) => timesBefore.has(atMs) && !timesLeft.has(atMs));
+  const { [event.assignment]: submission = {}, ...others } = learner.submissions;
+  const rest = withoutMarkOf(withoutVersion(submission, version, event.fallback), version);
   learner.submissions =
     Object.keys(rest).length === 0 ? others : { ...learner.submissions, [event.assignment]: rest };
+}
+
+/** Returns the times of all passes on the learner's clock. */
+function doneTimesOf({ facts }: LearnerState): ReadonlySet<number> {
+  const passes = Object.values(facts).flatMap((own) =>
+    own.filter((fact) => fact.kind === 'passed'),
+  );
+  return new Set(passes.map(({ atMs, doneAtMs = atMs }) => doneAtMs));
+}
+
+/** An accepted time also excuses every pass that was done before it, so it has to go with its own pass. */
+function dropAcceptedTimes(learner: LearnerState, isDropped: (atMs: number) => boolean): void {
+  for (const [id, submission] of Object.entries(learner.submissions)) {
+    if (submission.acceptedAtMs === undefined) continue;
+    const steps = Object.entries(submission.acceptedAtMs).map(([place, times]) => [
+      place,
+      times.filter((atMs) => !isDropped(atMs)),
+    ]);
+    const acceptedAtMs = Object.fromEntries(steps);
+    learner.submissions = { ...learner.submissions, [id]: { ...submission, acceptedAtMs } };
+  }
 }
 
 /** A file's pass counts as received when the file was saved. Without an id, its use of solutions cannot be told apart. */

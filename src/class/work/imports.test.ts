@@ -6,9 +6,9 @@ import { importsMax } from './work-limits.ts';
 const [a, b] = [`${lesson}#a`, `${lesson}#b`];
 
 /** Imports a file with both steps for Ada, and returns the submission's id. */
-async function importFile(term: TestTerm, text = 'of Bo'): Promise<string> {
+async function importFile(term: TestTerm, text = 'of Bo', doneAtMs?: number): Promise<string> {
   const savedAtMs = term.clock.nowMs() - 5;
-  const passes = [{ kind: 'passed', atMs: savedAtMs, isAided: false }] as const;
+  const passes = [{ kind: 'passed', atMs: doneAtMs ?? savedAtMs, isAided: false }] as const;
   const outcome = await term.instructor.ask({
     type: 'import-hand-in',
     ...term.work(),
@@ -66,6 +66,32 @@ test.each([
     expect(await term.grade()).toEqual(before);
   },
 );
+
+test('a mark for the withdrawn file stops counting, and stays among the earlier marks', async () => {
+  const term = await TestTerm.open({});
+  await term.pass('a');
+  await term.submit('own');
+  const id = await importFile(term);
+  await term.instructor.ask({ type: 'grade', ...term.work(), points: 19, comment: 'Good, Bo' });
+  await withdraw(term, id);
+  await term.start();
+  const grade = await term.grade();
+  expect(grade).toMatchObject({ points: 10, isOverridden: false, comment: '' });
+  expect(grade?.marker).toBeUndefined();
+  expect(grade?.earlierMarks).toMatchObject([{ points: 19, comment: 'Good, Bo' }]);
+});
+
+test('an accepted time of the withdrawn file does not excuse the learner’s own late step', async () => {
+  const term = await TestTerm.open({});
+  const doneAtMs = term.clock.nowMs() + hourMs;
+  term.clock.advance(dayMs + hourMs);
+  const id = await importFile(term, 'of Bo', doneAtMs);
+  await term.instructor.ask({ type: 'accept-times', ...term.work(), isAccepted: true });
+  expect((await term.grade())?.points).toBe(20);
+  await withdraw(term, id);
+  await importFile(term, 'own', doneAtMs - 1);
+  expect(await term.grade()).toMatchObject({ points: 16, earnedIfAccepted: 20 });
+});
 
 test('the failure of a withdrawn file does not make the learner’s next submission late', async () => {
   const term = await TestTerm.open({});

@@ -78,6 +78,13 @@ function beforeNewMark(submission: Submission): Submission {
   return { ...submission, markVersion, earlierMarks: retainedMarks(marksOf(submission)) };
 }
 
+/** Takes back a mark that was given for this version. It stays among the earlier marks. */
+export function withoutMarkOf(submission: Submission, { blob }: SubmittedVersion): Submission {
+  if (submission.marker?.handIn !== blob.id) return submission;
+  const { points, comment, marker, isMarkOld, ...rest } = beforeNewMark(submission);
+  return rest;
+}
+
 export function withMark(
   submission: Submission,
   { points, comment, marker }: EventOf<'marked'>,

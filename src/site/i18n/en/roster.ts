@@ -67,7 +67,7 @@ export const rosterEn = {
   importAnyway: 'Import',
   withdrawImport: 'Withdraw the import',
   withdrawImportSure:
-    'Withdraw this file from {name}? Its steps and programs stop counting, in every assignment. The learner’s own work stays, and so do your manual grade and comment.',
+    'Withdraw this file from {name}? Its steps and programs stop counting, in every assignment. So does a grade that you gave for this file. The learner’s own work stays.',
   olderImport:
     'An earlier release imported it. If the file had forfeited a step, that stays until you allow a redo.',
   otherLessons: '{name} has no work for this assignment.',

@@ -75,7 +75,7 @@ export const rosterZh: Readonly<Record<keyof typeof rosterEn, string>> = {
   importAnyway: '导入',
   withdrawImport: '撤回导入',
   withdrawImportSure:
-    '要撤回为 {name} 导入的这个文件吗？其中的步骤和程序将不再计入任何作业。学员自己完成的内容、你的改分和评语都会保留。',
+    '要撤回为 {name} 导入的这个文件吗？其中的步骤和程序将不再计入任何作业。你给这个文件的改分和评语也随之失效。学员自己完成的内容会保留。',
   olderImport: '它是由旧版本导入的。如果文件里放弃过某一步的分数，需要你另行“允许重做”。',
   otherLessons: '{name} 里没有这份作业的内容。',
   tooManyFiles: '一次最多选择 {max} 个文件。',
