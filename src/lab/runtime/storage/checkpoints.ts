@@ -2,6 +2,7 @@
 import { isQuotaError } from '../disk/block-store.ts';
 import { filesIn, type LabManifest } from '../kernel/lab-store.ts';
 import { readLabel } from '../migrations/manifests.ts';
+import { manifestOf } from './journal.ts';
 import { deleteLab, entryOf, isCheckpoint, pageKey } from './lab-entries.ts';
 import { SavedLabs } from './saved-labs.ts';
 import type {
@@ -92,7 +93,7 @@ export class Checkpoints<Details = unknown> {
   ): Promise<string | undefined> {
     const id = `checkpoint:${crypto.getRandomValues(new Uint32Array(2)).join('-')}`;
     return this.#storage.database.transact('readwrite', async (tables) => {
-      const manifest = await tables.manifests.get(labId);
+      const manifest = await manifestOf(tables, labId);
       if (manifest === undefined || manifest.isUnprepared || signal?.aborted) return undefined;
       const order = (newestFirst(await tables.labs.values())[0]?.checkpoint.order ?? 0) + 1;
       const { tooLarge } = manifest;
@@ -106,9 +107,7 @@ export class Checkpoints<Details = unknown> {
 
   /** Returns undefined if the checkpoint is gone. */
   async details(id: string): Promise<Details | undefined> {
-    const row = await this.#storage.database.transact('readonly', ({ manifests }) =>
-      manifests.get(id),
-    );
+    const row = await this.#storage.database.transact('readonly', (all) => manifestOf(all, id));
     return row?.details as Details | undefined;
   }
 

@@ -3,6 +3,8 @@ import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { quotaError } from '../../testing/memory-blocks.ts';
 import { MemoryBrowser } from '../../testing/memory-browser.ts';
+import type { LabManifest } from '../kernel/lab-store.ts';
+import { readManifest } from '../migrations/manifests.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { listSavedTopics } from './saved-topics.ts';
 
@@ -99,4 +101,19 @@ test('a checkpoint copies only the save, and a lab with a journal is not emptied
   next.session.end();
   await browser.labs.tidy();
   expect(await listSavedTopics(browser.storage)).toHaveLength(2);
+});
+
+/** Release 0.11.0 passes the row to `readManifest`, both to open a lab and to empty its topics. */
+test('a release without journals cannot read a lab until a save has ended its journal', async () => {
+  const { browser, tab } = await savedLab();
+  const readAsIn0110 = (): LabManifest => readManifest(browser.manifest()!);
+  for (const value of [2, 3]) {
+    tab.files.append(logs[0], filled(9, value));
+    await tab.saver.saveServers();
+    expect(readAsIn0110).toThrow(TypeError);
+  }
+  const next = await browser.open();
+  expect(await contentOf(next)).toEqual(await contentOf(tab));
+  await next.saver.saveNow();
+  expect(readAsIn0110().machines).toHaveProperty('worker1');
 });

@@ -9,7 +9,7 @@ import {
 } from '../kernel/lab-store.ts';
 import { readManifest } from '../migrations/manifests.ts';
 import { MovingLabs } from '../migrations/moving-labs.ts';
-import { appendToJournal, journalIn } from './journal.ts';
+import { appendToJournal, journalIn, manifestOf } from './journal.ts';
 import { deleteCheckpoints, pageKey, putManifest, unusedAmong } from './lab-entries.ts';
 import type { LabStorage, LabTables, WriteOptions } from './storage-ports.ts';
 
@@ -98,7 +98,7 @@ export class LabSession implements LabStore, BlockStore {
       ]);
       if (refusal !== undefined) return refusal;
       if (entry === undefined) throw new Error('The browser has lost a part of this lab.');
-      appendToJournal(tables, entry, tails);
+      await appendToJournal(tables, entry, tails);
       return undefined;
     });
   }
@@ -207,7 +207,7 @@ export class LabSession implements LabStore, BlockStore {
     const [entry, manifest, found] = await database.transact('readonly', async (tables) => {
       const lab = await tables.labs.get(labId);
       const reads = (lab?.pages ?? []).map((key) => tables.pages.get(key));
-      return await Promise.all([lab, tables.manifests.get(labId), Promise.all(reads)]);
+      return await Promise.all([lab, manifestOf(tables, labId), Promise.all(reads)]);
     });
     if (entry === undefined || manifest === undefined) return undefined;
     const pages = found.filter((page) => page !== undefined);

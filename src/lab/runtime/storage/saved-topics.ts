@@ -5,7 +5,7 @@ import { LabDisk, pageBytes } from '../disk/lab-disk.ts';
 import { readEndOffsets } from '../kernel/emptied-logs.ts';
 import type { LabManifest, SavedFile, SavedMachine } from '../kernel/lab-store.ts';
 import { readManifest } from '../migrations/manifests.ts';
-import { hasJournal } from './journal.ts';
+import { hasJournal, manifestOf } from './journal.ts';
 import { deleteCheckpoints, pageKey, putManifest } from './lab-entries.ts';
 import { SavedLabs } from './saved-labs.ts';
 import type { LabStorage, LabTables } from './storage-ports.ts';
@@ -91,14 +91,14 @@ async function emptyInLab(
 }
 
 /** A lab with a journal has to be opened first, because its manifest lacks the last records. */
-async function closedManifest(
-  { labs, leases, sessions, manifests }: LabTables,
-  labId: string,
-): Promise<LabManifest | undefined> {
+async function closedManifest(tables: LabTables, labId: string): Promise<LabManifest | undefined> {
+  const { labs, leases, sessions } = tables;
   const holder = await sessions.get((await leases.get(labId)) ?? '');
   const entry = await labs.get(labId);
   const stored =
-    holder === undefined && entry && !hasJournal(entry) ? await manifests.get(labId) : undefined;
+    holder === undefined && entry && !hasJournal(entry)
+      ? await manifestOf(tables, labId)
+      : undefined;
   return stored && readManifest(stored);
 }
 

@@ -40,8 +40,8 @@ interface Table<Row> {
 export interface LabRows {
   /** By lab. */
   readonly labs: LabEntry;
-  /** By lab. Read them with `readManifest`. Only a checkpoint has `details`, which are the page's. */
-  readonly manifests: LabManifest & Versioned & { readonly details?: unknown };
+  /** By lab. Read them with `manifestOf` and `readManifest`. Only a checkpoint has `details`, which are the page's. */
+  readonly manifests: StoredManifest | { readonly beforeJournal: StoredManifest };
   /** By lab: the one session that may save it. */
   readonly leases: string;
   /** By `pageKey`. The rows of a journal have `tail`. */
@@ -55,6 +55,8 @@ export interface ListedLab {
   readonly savedAtMs: number;
   readonly sizeBytes: number;
 }
+
+export type StoredManifest = LabManifest & Versioned & { readonly details?: unknown };
 
 /** What a manifest takes of the storage. */
 export interface LabEntry extends ListedLab {
