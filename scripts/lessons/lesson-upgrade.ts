@@ -58,7 +58,7 @@ export async function* finishAfterUpgrade(
 
 /** Repeats the edits of the steps that are `done`, as a failed check would advise. */
 async function switchToJava(page: Page, done: readonly string[]): Promise<void> {
-  const java = page.locator('.code-language button[value="java"]:visible').first();
+  const java = page.locator('button[value="java"]:visible').first();
   if ((await java.count()) === 0) return;
   await java.click();
   await page.waitForURL(/code=java/);

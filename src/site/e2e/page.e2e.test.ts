@@ -210,6 +210,7 @@ describe('by keyboard', () => {
     const ground = () =>
       page.evaluate('getComputedStyle(document.documentElement).backgroundColor');
     const light = await ground();
+    await page.locator('[data-site-menu] summary').press('Enter');
     await page.getByRole('button', { name: 'Switch between light and dark' }).press('Enter');
     const dark = await ground();
     expect(dark).not.toBe(light);

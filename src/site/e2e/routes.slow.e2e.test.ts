@@ -43,7 +43,9 @@ test('the start page offers the weekend’s route, and asks once for a language'
   await page.locator('[data-route=weekend][data-chosen]').waitFor();
   expect(await page.locator('.code-language').isVisible()).toBe(false);
   await page.goto(`${site.origin}/en/04-streams/02-wordcount-dsl/`);
-  expect(await page.getByRole('button', { pressed: true }).first().innerText()).toBe('Java');
+  expect(await page.locator('.other-code-language button:visible').allInnerTexts()).toEqual([
+    'Switch to TypeScript',
+  ]);
 });
 
 test('a chapter that was read counts on the start page and in the summary', async () => {
@@ -64,7 +66,7 @@ test('a change of the programs’ language keeps the reader’s place', async ()
   await heading.evaluate((each) =>
     scrollBy({ top: each.getBoundingClientRect().top - 50, behavior: 'instant' }),
   );
-  const { x, y } = (await page.getByRole('button', { name: 'Java', exact: true }).boundingBox())!;
+  const { x, y } = (await page.getByRole('button', { name: 'Switch to Java' }).boundingBox())!;
   await page.mouse.click(x + 5, y + 5);
   await page.locator('html[data-code=java]').waitFor();
   await expect.poll(async () => Math.abs((await heading.boundingBox())!.y - 50)).toBeLessThan(2);

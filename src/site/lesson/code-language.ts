@@ -14,6 +14,8 @@ export function inChosenLanguage(context: LessonContext): LessonContext {
     button.setAttribute('aria-pressed', String(isChosen));
     if (!isChosen) button.addEventListener('click', () => void choose(button.value));
   }
+  for (const button of all<HTMLButtonElement>('.other-code-language button'))
+    button.addEventListener('click', () => void choose(button.value));
   if (isJava) removeTypeScript();
   for (const part of all('.in-typescript')) part.replaceWith(...part.childNodes);
   replaceJavaTemplates(isJava);

@@ -194,6 +194,7 @@ export const en = {
     '{name} did not respond to Ctrl-C, so it was killed. The usual cause is an infinite loop, which blocks the event loop.',
   openInEditor: 'Open in the editor',
   codeLanguage: 'Write the code in',
+  switchCodeLanguage: 'Switch to {language}',
   authorOutput: 'The author’s output. Yours may differ.',
   noteCallout: 'Note',
   tipCallout: 'Tip',

@@ -195,6 +195,7 @@ export const zh: LessonTexts = {
     '{name} 对 Ctrl-C 没有反应，已被强行结束。循环永不结束时就会这样：其他代码没有机会运行。',
   openInEditor: '在编辑器中打开',
   codeLanguage: '编程语言',
+  switchCodeLanguage: '改用 {language}',
   authorOutput: '作者当时的输出，你的结果可能不同。',
   noteCallout: '说明',
   tipCallout: '提示',
