@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { startCheckedLab } from '../../lab/testing/checked-lab.ts';
 import { fail, type Lab, pass, wait } from '../model/checks/api.ts';
+import type { RecordOptions } from '../model/checks/kafka.ts';
 
 // The first test also loads all of Kafka's tools.
 vi.setConfig({ testTimeout: 240_000 });
@@ -145,6 +146,18 @@ test('the contents of a topic are judged beyond its first 8 MiB', async () => {
     return pass('foundText', { 1: reads.map(({ length }) => length).join() });
   };
   expect(await judge(counts)).toBe('passes: 14,13');
+});
+
+test('a check does not get the first 64 MiB of a partition as if they were all', async () => {
+  const { run, judge } = await startCheckedLab();
+  await run(
+    'kafka-producer-perf-test.sh --topic prices --num-records 80 --record-size 900000 --throughput -1 --producer-props bootstrap.servers=worker1:9092',
+  );
+  const count = async ({ kafka }: Lab, how: RecordOptions): Promise<string> =>
+    await kafka.records('prices', how).then(({ length }) => String(length), String);
+  const counts = async (lab: Lab) =>
+    pass('foundText', { 1: `${await count(lab, { last: 2 })}, ${await count(lab, {})}` });
+  expect(await judge(counts)).toMatch(/^passes: 2, Error: prices-0 holds more than the 64 MiB/);
 });
 
 test('with read_committed, the contents have no record of an aborted transaction', async () => {

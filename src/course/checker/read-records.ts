@@ -23,17 +23,23 @@ const wholeBytesMax = 64 * partitionMaxBytes;
 const decoder = new TextDecoder();
 const readers = { text: asText, long: asLong, hex: asHex };
 
+interface LimitedRange extends OffsetRange {
+  readonly bytesMax?: number;
+  /** The caller takes the result for all records of the range. */
+  readonly isWhole?: boolean;
+}
+
 export async function readRecords(
   admin: Admin,
   topic: string,
   ranges: readonly OffsetRange[],
   { last, from, values, isolation }: RecordOptions,
 ): Promise<readonly KafkaRecord[]> {
-  const limitBytes = from === undefined ? wholeBytesMax : pageBytes;
-  const bytesMax = last === undefined ? limitBytes : undefined;
+  const isWhole = from === undefined;
+  const limit = last === undefined && { bytesMax: isWhole ? wholeBytesMax : pageBytes, isWhole };
   const reads = ranges.map(async ({ partition, start, end }) => {
     const first = Math.max(start, end - (last ?? end), from?.[partition] ?? 0);
-    const range = { partition, start: first, end, bytesMax };
+    const range = { partition, start: first, end, ...limit };
     const records = await readRange(admin, topic, range, isolation === 'read_committed');
     return records.map(({ offset, timestamp, key, value, headers }) => ({
       partition,
@@ -72,13 +78,16 @@ function commitOf({ key, value, timestamp }: DecodedRecord, group: string): Comm
 export async function readRange(
   admin: Admin,
   topic: string,
-  range: OffsetRange & { readonly bytesMax?: number | undefined },
+  range: LimitedRange,
   isCommittedOnly: boolean,
 ): Promise<readonly DecodedRecord[]> {
-  const { partition, start, end, bytesMax = Number.POSITIVE_INFINITY } = range;
+  const { partition, start, end } = range;
   const codecs = codecsOf(admin.client.ports);
   const chunks: DecodedRecord[][] = [];
-  for (let fetchOffset = start, readBytes = 0; fetchOffset < end && readBytes < bytesMax;) {
+  for (
+    let fetchOffset = start, readBytes = 0;
+    fetchOffset < end && !isAtLimit(topic, range, readBytes);
+  ) {
     const response = await fetchFrom(admin, { topic, partition, fetchOffset }, isCommittedOnly);
     const bytes = response?.records ?? new Uint8Array();
     for (const batch of batchesOf(bytes))
@@ -93,6 +102,15 @@ export async function readRange(
     readBytes += bytes.length;
   }
   return chunks.flat().filter(({ offset }) => offset < end);
+}
+
+/** Throws at the limit of a whole range, because a check must not judge only its first part. */
+function isAtLimit(topic: string, range: LimitedRange, readBytes: number): boolean {
+  const { partition, bytesMax = Number.POSITIVE_INFINITY, isWhole } = range;
+  if (readBytes < bytesMax) return false;
+  if (!isWhole) return true;
+  const size = `${bytesMax / partitionMaxBytes} MiB`;
+  throw new Error(`${topic}-${partition} holds more than the ${size} that this check can read.`);
 }
 
 async function fetchFrom(

@@ -13,7 +13,7 @@ export interface Kafka {
   /** Returns the settings that a broker runs with, including the defaults. */
   brokerSettings(id: number): Promise<Readonly<Record<string, string | null>>>;
   offsets(topic: string): Promise<readonly OffsetRange[]>;
-  /** Returns the records by partition, then by offset. Without `last`, stops after 64 MiB of a partition, or 8 MiB after `from`. */
+  /** Returns the records by partition, then by offset. Stops 8 MiB after `from`. Without that or `last`, rejects if a partition has more than 64 MiB. */
   records(topic: string, options?: RecordOptions): Promise<readonly KafkaRecord[]>;
   groupIds(): Promise<readonly string[]>;
   group(id: string): Promise<Group>;
