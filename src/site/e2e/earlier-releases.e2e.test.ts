@@ -6,6 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { startServerProcess } from '../../class/testing/server-process.ts';
+import { untilLabIsSaved } from '../../lab/testing/saved-lab.ts';
 import { launchChromiumProfile } from '../../testing/browser/chromium.ts';
 import { openSite } from '../../testing/browser/open-site.ts';
 import { skipPrefetch } from '../../testing/browser/skip-prefetch.ts';
@@ -305,6 +306,18 @@ test('a lab of 0.11.0 keeps its records, perf runs and checkpoints, and its play
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('dialog').getByText('--create --topic parcels').waitFor();
   await page.getByRole('dialog').getByText('echo 包裹').waitFor();
+});
+
+/** The lab has stopped after an acknowledgement and before its next save, so only the journal has the second record. */
+test('a lab of 0.12.0 has the record in its journal, also after its next save', async () => {
+  const path = '/en/01-performance/01-first-run/';
+  const { page, exec } = await openWith('0.12.0-journal', path, site.insecureOrigin);
+  const read =
+    'kafka-console-consumer.sh --bootstrap-server worker1:9092 --topic test --from-beginning --max-messages 2 --timeout-ms 30000';
+  expect(await exec(`cat ~/notes.txt; ${read}`)).toBe('我的笔记\n你好\n已确认\n');
+  await untilLabIsSaved(page);
+  await page.reload();
+  expect(await exec(read)).toBe('你好\n已确认\n');
 });
 
 /**
