@@ -1,4 +1,4 @@
-// `npm run screenshots [-- figure incident lab experiment tour java class efak]` takes the pictures of the README and the manual.
+// `npm run screenshots [-- figure incident lab experiment plan tour java class efak]` takes the pictures of the README and the manual.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -23,6 +23,7 @@ const pictures = {
   incident: takeIncident,
   lab: takeLab,
   experiment: takeExperiment,
+  plan: takePlan,
   tour: takeTour,
   java: takeJava,
   class: takeClass,
@@ -181,6 +182,18 @@ async function takeExperiment() {
   await button(text.stop).waitFor();
   await button(text.stop).waitFor({ state: 'detached', timeout: 240_000 });
   await savePane(page, 'performance', 'performance');
+  await page.close();
+}
+
+/** A plan's scale model after its trial, with the measured figures beside the planned ones. */
+async function takePlan() {
+  const page = await openPage('plan/?peak=100k&retention=1h', 1366, 720);
+  const text = await textsOf('plan');
+  await page.getByRole('link', { name: text.tryIt }).click();
+  await page.getByRole('button', { name: text.trial.start }).click();
+  await page.getByText(text.trial.yourTurn).waitFor({ timeout: 280_000 });
+  await page.locator('.trial').scrollIntoViewIfNeeded();
+  await save(page, 'plan');
   await page.close();
 }
 
