@@ -33,15 +33,35 @@ const spares: WeakRef<ArrayBuffer>[] = [];
 const taken = new WeakSet<ArrayBufferLike>();
 const sentOnce = new WeakMap<ArrayBufferLike, (bytes: Uint8Array) => void>();
 
-/** Returns `length` bytes with any content, at the start of a buffer that may be longer. */
-export function takeBuffer(length: number): Uint8Array<ArrayBuffer> {
-  if (length < recycledBytesMin) return new Uint8Array(length);
+/**
+ * Returns `length` bytes with any content, at the start of a buffer that may be longer. Calls `onAllocate` unless it
+ * reuses a spare buffer.
+ */
+export function takeBuffer(
+  length: number,
+  onAllocate?: (length: number) => void,
+): Uint8Array<ArrayBuffer> {
+  if (length < recycledBytesMin) {
+    onAllocate?.(length);
+    return new Uint8Array(length);
+  }
   const sizeBytes = Math.ceil(length / sizeStepBytes) * sizeStepBytes;
   const at = spares.findLastIndex((spare) => spare.deref()?.byteLength === sizeBytes);
   const spare = at < 0 ? undefined : spares.splice(at, 1)[0]?.deref();
-  const buffer = spare ?? new ArrayBuffer(sizeBytes);
+  if (spare === undefined) onAllocate?.(length);
+  const buffer = spare ?? allocate(sizeBytes);
   taken.add(buffer);
   return new Uint8Array(buffer, 0, length);
+}
+
+interface NodeGlobals {
+  readonly Buffer?: { allocUnsafeSlow?(sizeBytes: number): Uint8Array<ArrayBuffer> };
+}
+
+/** Node can allocate a buffer without filling it with zeros. */
+function allocate(sizeBytes: number): ArrayBuffer {
+  const bytes = (globalThis as NodeGlobals).Buffer?.allocUnsafeSlow?.(sizeBytes);
+  return bytes?.buffer ?? new ArrayBuffer(sizeBytes);
 }
 
 /** Detaches a buffer of `takeBuffer`, where the host can, and keeps its memory for the next one. Ignores other buffers. */
