@@ -44,7 +44,10 @@ export interface RandomAccessFile {
   readonly sizeBytes: number;
   /** Returns up to `length` bytes from `position`, fewer only at the end of the file. The result belongs to the caller. */
   read(position: number, length: number): Promise<Uint8Array>;
-  /** Announces the next `read`, for a host whose reads are slow. Only for a file that no other handle changes. */
+  /**
+   * Announces the next `read`, for a host whose reads are slow. Only for a file that no other handle changes. The result
+   * of that read may be sent only once, because a connection may then reuse its buffer.
+   */
   readAhead?(position: number, length: number): void;
   /**
    * Writes the chunks one after another from `position` (at most `sizeBytes`). The caller may reuse the chunks

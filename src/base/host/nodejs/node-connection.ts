@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { assert } from '../../assert.ts';
+import { releaseOfSent } from '../../buffer-lifetime.ts';
 import type { Connection, ConnectionHandler, SocketAddress } from '../../network.ts';
 import { countBuffer } from './buffer-garbage.ts';
 import { toNetworkError } from './internal/errors.ts';
@@ -44,9 +45,19 @@ export class NodeConnection implements Connection {
     if (!socket.writable) return true;
     if (chunks.length === 1 && chunks[0] !== undefined) return socket.write(chunks[0]);
     socket.cork();
-    for (const chunk of chunks) socket.write(chunk);
+    for (const chunk of chunks) socket.write(chunk, this.#onceSent(chunk));
     socket.uncork();
     return !socket.writableNeedDrain;
+  }
+
+  /** Returns the callback that releases a chunk's buffer, if its owner allows that. */
+  #onceSent(chunk: Uint8Array): ((error?: Error | null) => void) | undefined {
+    const release = releaseOfSent(chunk);
+    if (release === undefined) return undefined;
+    return (error) => {
+      // A write that still waits may have another view of this buffer.
+      if (!error && this.#socket.writableLength === 0) release(chunk);
+    };
   }
 
   get bufferedBytes(): number {

@@ -11,6 +11,7 @@ import {
   writevSync,
 } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
+import { markSentOnce, recycleBuffer, takeBuffer } from '../../buffer-lifetime.ts';
 import type { Disposable } from '../../disposable.ts';
 import {
   type DirectoryEntry,
@@ -178,6 +179,7 @@ class NodeFile implements RandomAccessFile {
   readonly #file: PooledFile;
   #sizeBytes: number;
   #isClosed = false;
+  #announcedPosition: number | undefined;
 
   constructor(file: PooledFile, sizeBytes: number) {
     this.path = file.path;
@@ -194,9 +196,24 @@ class NodeFile implements RandomAccessFile {
     return attempt(this.path, () => Promise.resolve(this.#readFully(position, wanted)));
   }
 
+  /** Reads nothing yet. The announced read gets a buffer that is used again once a connection has sent it. */
+  readAhead(position: number): void {
+    this.#announcedPosition = position;
+  }
+
+  #bufferFor(position: number, length: number): Uint8Array {
+    if (position !== this.#announcedPosition) {
+      countBuffer(length);
+      return Buffer.allocUnsafeSlow(length);
+    }
+    this.#announcedPosition = undefined;
+    const bytes = takeBuffer(length, countBuffer);
+    markSentOnce(bytes, recycleBuffer);
+    return bytes;
+  }
+
   #readFully(position: number, length: number): Uint8Array {
-    countBuffer(length);
-    const bytes = Buffer.allocUnsafeSlow(length);
+    const bytes = this.#bufferFor(position, length);
     const { descriptor } = this.#file;
     let filled = 0;
     while (filled < length) {

@@ -1,8 +1,12 @@
+import { randomBytes } from 'node:crypto';
 import { constants, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { readTextFile } from '../../file-system.ts';
+import type { Connection } from '../../network.ts';
 import { describeFileSystem } from '../../testing/file-system.ts';
 import { describeNetwork } from '../../testing/network.ts';
 import { NodeFileSystem } from './node-file-system.ts';
@@ -104,4 +108,42 @@ describe('NodeProcesses', () => {
     await processes.kill(pid, 'SIGKILL');
     rmSync(root, { recursive: true, force: true });
   });
+});
+
+test('a slow reader gets the right bytes while announced reads reuse their buffers', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'brokerlab-files-'));
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  const [partBytes, partCount] = [2 ** 20, 24];
+  const content = randomBytes(partBytes * partCount);
+  writeFileSync(`${root}/log`, content);
+  const file = await new NodeFileSystem().open(`${root}/log`);
+  onTestFinished(() => file.close());
+  const parts: Uint8Array[] = [];
+  const send = async (connection: Connection) => {
+    let onDrain = () => {};
+    connection.start({ onData() {}, onClose() {}, onDrain: () => onDrain() });
+    for (let position = 0; position < content.length; position += partBytes) {
+      if (position > 0) file.readAhead?.(position, partBytes);
+      const part = await file.read(position, partBytes);
+      parts.push(part);
+      // The views of one buffer go into two writes.
+      connection.write([part.subarray(0, 10), part.subarray(10, 20)]);
+      if (!connection.write([part.subarray(20, 30), part.subarray(30)]))
+        await new Promise<void>((resolve) => {
+          onDrain = resolve;
+        });
+      await setImmediate();
+    }
+    connection.end();
+  };
+  const address = { host: '127.0.0.1', port: 0 };
+  const listener = await new NodeNetwork().listen(address, (connection) => void send(connection));
+  onTestFinished(() => listener.dispose());
+  const received: Buffer[] = [];
+  for await (const chunk of connect(listener.address)) {
+    received.push(chunk);
+    await setImmediate();
+  }
+  expect(Buffer.concat(received).equals(content)).toBe(true);
+  expect(parts.map(({ length }) => length)).toEqual([partBytes, ...Array(partCount - 1).fill(0)]);
 });
