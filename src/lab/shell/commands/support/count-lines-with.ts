@@ -22,14 +22,14 @@ export async function countLinesWith(source: ByteSource, text: Uint8Array): Prom
 
 /** Returns -1 if the line does not end in these bytes. */
 function afterLine(bytes: Uint8Array, from: number): number {
-  for (let at = from; at < bytes.length; at++) if (bytes[at] === newline) return at + 1;
-  return -1;
+  const at = bytes.indexOf(newline, from);
+  return at < 0 ? -1 : at + 1;
 }
 
 function find(bytes: Uint8Array, text: Uint8Array, from: number): number {
-  const [first] = text;
-  for (let at = from; at >= 0 && at + text.length <= bytes.length; at++) {
-    if (bytes[at] !== first) continue;
+  if (from < 0) return -1;
+  const first = text[0] ?? 0;
+  for (let at = bytes.indexOf(first, from); at >= 0; at = bytes.indexOf(first, at + 1)) {
     let length = 1;
     while (length < text.length && bytes[at + length] === text[length]) length++;
     if (length === text.length) return at;
