@@ -98,9 +98,9 @@ export class HashMap<K, V> extends AbstractMap<K, V> {
     this.countChange(-1);
     const tree = this.#trees?.get(bucket);
     if (tree === undefined) return;
-    const [left, right] = tree.root?.children ?? [];
+    const { left, right } = tree.root ?? {};
     const node = tree.find(searchFor(entry));
-    if (node === undefined || bucket.length === 0 || (!isInLoop && !(right && left?.children[0]))) {
+    if (node === undefined || bucket.length === 0 || (!isInLoop && !(right && left?.left))) {
       this.#trees?.delete(bucket);
       return;
     }

@@ -8,7 +8,9 @@ const opposite = (side: Side): Side => (side === left ? right : left);
 export class TreeNode<T> {
   item: T;
   parent: TreeNode<T> | undefined;
-  readonly children: [TreeNode<T> | undefined, TreeNode<T> | undefined] = [undefined, undefined];
+  // An array of both would cost a search two more reads from memory on each level.
+  left: TreeNode<T> | undefined;
+  right: TreeNode<T> | undefined;
   isRed = true;
 
   constructor(item: T, parent: TreeNode<T> | undefined) {
@@ -17,7 +19,16 @@ export class TreeNode<T> {
   }
 
   get side(): Side {
-    return this.parent?.children[left] === this ? left : right;
+    return this.parent?.left === this ? left : right;
+  }
+
+  child(side: Side): TreeNode<T> | undefined {
+    return side === left ? this.left : this.right;
+  }
+
+  setChild(side: Side, node: TreeNode<T> | undefined): void {
+    if (side === left) this.left = node;
+    else this.right = node;
   }
 }
 
@@ -32,7 +43,7 @@ export class RedBlackTree<T> {
     while (node) {
       const side = search(node.item);
       if (side === 0) break;
-      node = node.children[side < 0 ? left : right];
+      node = node.child(side < 0 ? left : right);
     }
     return node;
   }
@@ -52,12 +63,12 @@ export class RedBlackTree<T> {
   insert(item: T, search: Search<T>): T | undefined {
     let parent: TreeNode<T> | undefined;
     let side: Side = left;
-    for (let node = this.root; node; node = node.children[side]) {
+    for (let node = this.root; node; node = node.child(side)) {
       parent = node;
       side = search(node.item) <= 0 ? left : right;
     }
     const added = new TreeNode(item, parent);
-    if (parent) parent.children[side] = added;
+    if (parent) parent.setChild(side, added);
     else this.root = added;
     this.#balanceAdded(added);
     return parent?.item;
@@ -65,12 +76,12 @@ export class RedBlackTree<T> {
 
   delete(given: TreeNode<T>): void {
     let node = given;
-    if (given.children[left] && given.children[right]) {
-      node = given.children[right];
-      while (node.children[left]) node = node.children[left];
+    if (given.left && given.right) {
+      node = given.right;
+      while (node.left) node = node.left;
       given.item = node.item;
     }
-    const child = node.children[left] ?? node.children[right];
+    const child = node.left ?? node.right;
     if (child) child.isRed = false;
     else if (!node.isRed) this.#balanceShort(node);
     this.#replace(node, child);
@@ -82,7 +93,7 @@ export class RedBlackTree<T> {
     if (parent === undefined) node.isRed = false;
     if (!parent?.isRed || grandparent === undefined) return;
     const { side } = parent;
-    const uncle = grandparent.children[opposite(side)];
+    const uncle = grandparent.child(opposite(side));
     grandparent.isRed = true;
     if (uncle?.isRed) {
       [parent.isRed, uncle.isRed] = [false, false];
@@ -98,17 +109,17 @@ export class RedBlackTree<T> {
   #balanceShort(node: TreeNode<T>): void {
     const { parent, side } = node;
     const far = opposite(side);
-    let sibling = parent?.children[far];
+    let sibling = parent?.child(far);
     if (node.isRed || parent === undefined || sibling === undefined) {
       node.isRed = false;
     } else if (sibling.isRed) {
       [sibling.isRed, parent.isRed] = [false, true];
       this.#rotate(parent, side);
       this.#balanceShort(node);
-    } else if (sibling.children.some((child) => child?.isRed)) {
-      if (!sibling.children[far]?.isRed) sibling = this.#rotate(sibling, far);
+    } else if (sibling.left?.isRed || sibling.right?.isRed) {
+      if (!sibling.child(far)?.isRed) sibling = this.#rotate(sibling, far);
       [sibling.isRed, parent.isRed] = [parent.isRed, false];
-      (sibling.children[far] ?? parent).isRed = false;
+      (sibling.child(far) ?? parent).isRed = false;
       this.#rotate(parent, side);
     } else {
       sibling.isRed = true;
@@ -118,18 +129,18 @@ export class RedBlackTree<T> {
 
   /** Moves a node down to one side, and returns the child that takes its place. */
   #rotate(node: TreeNode<T>, side: Side): TreeNode<T> {
-    const risen = node.children[opposite(side)] as TreeNode<T>;
-    const moved = risen.children[side];
+    const risen = node.child(opposite(side)) as TreeNode<T>;
+    const moved = risen.child(side);
     this.#replace(node, risen);
-    node.children[opposite(side)] = moved;
+    node.setChild(opposite(side), moved);
     if (moved) moved.parent = node;
-    risen.children[side] = node;
+    risen.setChild(side, node);
     node.parent = risen;
     return risen;
   }
 
   #replace(node: TreeNode<T>, other: TreeNode<T> | undefined): void {
-    if (node.parent) node.parent.children[node.side] = other;
+    if (node.parent) node.parent.setChild(node.side, other);
     else this.root = other;
     if (other) other.parent = node.parent;
   }
