@@ -2,6 +2,7 @@ import type { ApacheKafka } from '../../src/testing/processes/apache-kafka.ts';
 import { BenchError } from '../support/bench-error.ts';
 import { medianOf, table } from '../support/tables.ts';
 import { formatRatio, takeTurns, withRange } from '../support/turns.ts';
+import { type GrowthRow, growthRows } from './growth-rows.ts';
 import { orderLines, programs } from './inputs.ts';
 import { type Place, withPlaces } from './places.ts';
 import { type PlaceName, type Row, rows } from './rows.ts';
@@ -13,16 +14,20 @@ export interface BreadthPlan {
   readonly titles: RegExp;
 }
 
-interface RowFigures extends Pick<Row, 'title' | 'size' | 'target'> {
-  readonly peer: string;
+interface GrowthFigures extends Pick<Row, 'title' | 'size'> {
   readonly usualMs: readonly number[];
   readonly tenfoldMs: readonly number[];
+}
+
+interface RowFigures extends GrowthFigures, Pick<Row, 'target'> {
+  readonly peer: string;
   /** At ten times the size. */
   readonly peerMs: readonly number[];
 }
 
 export interface BreadthFigures extends Omit<BreadthPlan, 'titles'> {
   readonly rows: readonly RowFigures[];
+  readonly withoutPeer?: readonly GrowthFigures[];
 }
 
 /** A larger input repeats these lines. */
@@ -37,12 +42,30 @@ export async function measureBreadth(
   if ('reason' in kafka) return { skipped: kafka.reason };
   const { seed, rounds, titles } = plan;
   const files = { ...programs, orders: orderLines(seed, distinctLines) };
-  return await withPlaces(kafka, files, async (places) => {
-    const figures: RowFigures[] = [];
+  const figures: RowFigures[] = [];
+  await withPlaces(kafka, files, async (places) => {
     for (const row of rows.filter(({ title }) => titles.test(title)))
       figures.push(await measureRow(row, places, plan));
-    return { seed, rounds, rows: figures };
   });
+  const withoutPeer: GrowthFigures[] = [];
+  for (const row of growthRows.filter(({ title }) => titles.test(title)))
+    withoutPeer.push(await measureGrowth(row, plan));
+  return { seed, rounds, rows: figures, withoutPeer };
+}
+
+async function measureGrowth(row: GrowthRow, { rounds }: BreadthPlan): Promise<GrowthFigures> {
+  const { title, size } = row;
+  const sides = [
+    { name: title, size },
+    { name: '… tenfold', size: 10 * size },
+  ];
+  const { columns } = await takeTurns(
+    sides,
+    { rounds, seconds: 0 },
+    async (side) => Math.round((await row.measure(side.size)) * 10) / 10,
+  );
+  const [usualMs = [], tenfoldMs = []] = columns.map(({ turns }) => turns);
+  return { title, size, usualMs, tenfoldMs };
 }
 
 async function measureRow(
@@ -101,31 +124,41 @@ cat errors; echo "from $start to $end"`);
   };
 }
 
-export function breadthSection({ seed, rounds, rows: all }: BreadthFigures): string[] {
+export function breadthSection(figures: BreadthFigures): string[] {
+  const { seed, rounds, rows: all, withoutPeer = [] } = figures;
   const gapOf = (row: RowFigures) => medianOf(row.tenfoldMs) / medianOf(row.peerMs) / row.target;
   const cells = all
     .toSorted((a, b) => gapOf(b) - gapOf(a))
-    .map((row) => {
-      const growth = medianOf(row.tenfoldMs) / medianOf(row.usualMs);
-      return [
-        row.title,
-        row.size.toLocaleString('en'),
-        withRange([medianOf(row.usualMs)]),
-        withRange(row.tenfoldMs),
-        growth.toFixed(1) + (growthMax < growth ? ', missed' : ''),
-        `${row.peer}: ${withRange(row.peerMs)}`,
-        formatRatio(row.tenfoldMs, row.peerMs),
-        row.target + (gapOf(row) > 1 ? ', missed' : ''),
-      ];
-    });
+    .map((row) => [
+      ...growthCells(row),
+      `${row.peer}: ${withRange(row.peerMs)}`,
+      formatRatio(row.tenfoldMs, row.peerMs),
+      row.target + (gapOf(row) > 1 ? ', missed' : ''),
+    ]);
+  const growthHead = ['', 'N', 'ms', 'ms at 10 N', 'growth'];
+  const growthTable = [
+    '',
+    'These have no peer, so only their growth counts. The link’s commands are `echo`, and its lab has started. At 10 N, the perf result and the log have about 2 MB, which is their limit. The rows on Node are timed after a warm-up.',
+    '',
+    ...table(growthHead, withoutPeer.map(growthCells)),
+  ];
   return [
     '## What learners type',
     '',
     `Each row runs at a usual size N and at ten times that, in ${rounds} rounds with the seed ${seed}. The inputs are orders of about 60 bytes, with Chinese text. A row runs in the playground on plain http, unless it says “on Node”. Its output goes to a file, and the result must equal the peer’s. All Kafka tools talk to our broker, and are timed from the command to the exit. The shell’s commands, and the programs for kafkajs, arithmetic and Java, are timed without their start. The growth should be at most ${growthMax}. The rows that are furthest from their target come first.`,
     '',
-    ...table(
-      ['', 'N', 'ms', 'ms at 10 N', 'growth', 'peer at 10 N, ms', 'ours : peer', 'target'],
-      cells,
-    ),
+    ...table([...growthHead, 'peer at 10 N, ms', 'ours : peer', 'target'], cells),
+    ...(withoutPeer.length > 0 ? growthTable : []),
+  ];
+}
+
+function growthCells({ title, size, usualMs, tenfoldMs }: GrowthFigures): string[] {
+  const growth = medianOf(tenfoldMs) / medianOf(usualMs);
+  return [
+    title,
+    size.toLocaleString('en'),
+    withRange([medianOf(usualMs)]),
+    withRange(tenfoldMs),
+    growth.toFixed(1) + (growthMax < growth ? ', missed' : ''),
   ];
 }
