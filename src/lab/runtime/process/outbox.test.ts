@@ -15,12 +15,12 @@ function open() {
   return { outbox: new Outbox(scheduler), sent, outgoing, endTurn };
 }
 
-test('files go before connections, whatever was written first', () => {
-  const { outbox, sent, outgoing, endTurn } = open();
+test('files go before connections, whatever was written first', async () => {
+  const { outbox, sent, outgoing } = open();
   outbox.addConnection(outgoing('answer'));
   outbox.addFile(outgoing('log'));
   expect(sent).toEqual([]);
-  endTurn();
+  await Promise.resolve();
   expect(sent).toEqual(['log', 'answer']);
 });
 
@@ -45,11 +45,11 @@ test('what received data made the process write goes at the end of that turn', a
   expect(sent).toEqual(['log', 'answer']);
 });
 
-test('later writes are sent too', async () => {
-  const { outbox, sent, outgoing, endTurn } = open();
+test('a later write to a connection does not wait for the end of the turn', async () => {
+  const { outbox, sent, outgoing } = open();
   outbox.sendSoonAfter(() => {});
   await Promise.resolve();
   outbox.addConnection(outgoing('late'));
-  endTurn();
+  await Promise.resolve();
   expect(sent).toEqual(['late']);
 });

@@ -6,8 +6,9 @@ export interface Outgoing {
 }
 
 /**
- * Sends the data of a turn together at its end, because one message costs as much as copying 30 KB. Files go before
- * connections. So another process never hears about a write that the kernel does not have.
+ * Sends data together, because one message costs as much as copying 30 KB: that of files at the end of the turn, and
+ * that of connections when the running code returns, because a peer waits for it. Files go before connections. So
+ * another process never hears about a write that the kernel does not have.
  */
 export class Outbox {
   readonly #scheduler: Scheduler;
@@ -28,8 +29,8 @@ export class Outbox {
   }
 
   addConnection(connection: Outgoing): void {
+    if (this.#connections.size === 0 && !this.#isReceiving) queueMicrotask(() => this.send());
     this.#connections.add(connection);
-    this.#schedule();
   }
 
   /** Called before the process sends anything else. */
