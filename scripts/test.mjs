@@ -13,19 +13,30 @@ import { notePassed, openLedger, readLedger } from './test/ledger.mjs';
 import { provideChromium } from './test/provide-chromium.mjs';
 import { script } from './test/run-part.mjs';
 import { planShard } from './test/shards.mjs';
-import { partsFor } from './test/suites.mjs';
+import { partsFor, suiteList } from './test/suites.mjs';
 import { collectTimes, recordedTimes } from './test/times.mjs';
 import { isLeftOut, noteEnd } from './test/units.mjs';
 
-const { values: flags, positionals: words } = readFlags({
-  allowPositionals: true,
-  options: {
-    'no-skips': { type: 'boolean' },
-    slow: { type: 'boolean' },
-    continue: { type: 'boolean' },
-    shard: { type: 'string' },
+const usage = `Usage: npm test -- [SUITE or PART…] [--slow] [--no-skips] [--continue] [--shard K/N]
+${suiteList()}
+CONTRIBUTING.md explains them.`;
+const { values: flags, positionals: words } = readFlags(
+  {
+    allowPositionals: true,
+    options: {
+      'no-skips': { type: 'boolean' },
+      slow: { type: 'boolean' },
+      continue: { type: 'boolean' },
+      shard: { type: 'string' },
+      help: { type: 'boolean' },
+    },
   },
-});
+  usage,
+);
+if (flags.help) {
+  console.log(usage);
+  process.exit(0);
+}
 const allowsSkips = !flags['no-skips'];
 const named = orFail(() => partsFor(words, flags.slow === true));
 const shard = orFail(chooseShard);

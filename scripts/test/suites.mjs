@@ -91,6 +91,14 @@ export function partsFor(words, includesSlow) {
   return [...new Set(names)].map((name) => ({ name, ...parts[name] }));
 }
 
+/** Returns a line for each suite, with its parts. */
+export function suiteList() {
+  const partsOf = (name) => namesWhere(({ suite }) => suite === name).join(', ');
+  return Object.keys(suiteNeeds)
+    .map((name) => `  ${name}: ${partsOf(name)}`)
+    .join('\n');
+}
+
 function namesFor(word, includesSlow) {
   // `lessons` proves every solution too, `commands` follows every text, and `core-containers` includes `container`.
   if (word === 'all')
