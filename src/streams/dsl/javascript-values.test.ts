@@ -139,6 +139,9 @@ describe('a parameter with a default', () => {
     function label([first, second], coupon = '') {
       return `${first}${second}${coupon}`;
     },
+    new Function('key = /[(]/', 'coupon = ""', 'return coupon'),
+    new Function('key = /["]/', 'coupon = "none"', 'return coupon'),
+    new Function('return { [String(1)](key, coupon = "") { return coupon; } }[1]')(),
   ])('is refused where it hides whether the key comes first: %s', (mapper) => {
     expect(() => mapping(mapper)).toThrow('could be the key or the value');
   });
@@ -151,6 +154,9 @@ describe('a parameter with a default', () => {
     (_key, value, _unused = '') => value,
     new Function('return value => Math.max(value, 1)')(),
     new Function('value /* , other = 1 */,', 'return value'),
+    new Function('value = /a,b/', 'return value'),
+    new Function('value = (a, b) => `\x24{a, `,`}`', 'return value'),
+    new Function('return { [String(1, 2)](value) { return value; } }[1]')(),
   ])('is accepted elsewhere: %s', (mapper) => {
     expect(mapping(mapper).pipe(['7', '10']).read()).toEqual(['7=10']);
   });

@@ -1,18 +1,30 @@
-const commentOrText = /\/\*.*?\*\/|\/\/[^\n]*|(["'`])(?:\\.|(?!\1)[^\\])*\1/gs;
+import jsTokens from 'js-tokens';
 
-/** Counts a function's parameters. Unlike its `length`, this includes those with a default. A rest parameter is left out. */
+const blank = /^(?:WhiteSpace|LineTerminatorSequence|\w+Comment)$/;
+const opening = new Set(['(', '[', '{', 'TemplateHead']);
+const closing = new Set([')', ']', '}', 'TemplateTail']);
+
+/**
+ * Counts a function's parameters. Unlike its `length`, this includes those with a default. A rest
+ * parameter is left out. A bound function has no source, so only its `length` is known.
+ */
 export function parameterCount(callback: (...values: never[]) => unknown): number {
-  const code = String(callback).replace(commentOrText, '');
-  const start = code.indexOf('(');
-  // An arrow function with one parameter needs no parentheses.
-  if (start < 0 || code.slice(0, start).includes('=>')) return callback.length;
-  let [depth, list] = [0, ''];
-  for (const character of code.slice(start)) {
-    if (')]}'.includes(character)) depth -= 1;
-    if (depth === 0 && character === ')') break;
-    if (depth === 1) list += character;
-    if ('([{'.includes(character)) depth += 1;
+  const list = parameterList(String(callback));
+  const starts = list.filter((_, at) => at === 0 || list[at - 1] === ',');
+  return Math.max(callback.length, starts.filter((token) => token !== '...').length);
+}
+
+/** Returns the tokens directly inside the parentheses: a punctuator as itself, and any other as its type. */
+function parameterList(code: string): string[] {
+  const list: string[] = [];
+  const open: string[] = [];
+  for (const { type, value } of jsTokens(code)) {
+    const token = type === 'Punctuator' ? value : type;
+    if (closing.has(token)) open.pop();
+    // An arrow function with one parameter needs no parentheses.
+    if (open.length === 0 && (token === ')' || token === '=>')) break;
+    if (open.length === 1 && open[0] === '(' && !blank.test(token)) list.push(token);
+    if (opening.has(token)) open.push(token);
   }
-  const named = list.split(',').filter((each) => !/^\s*(?:\.\.\.|$)/.test(each));
-  return Math.max(callback.length, named.length);
+  return list;
 }
