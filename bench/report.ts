@@ -7,33 +7,20 @@ import { connectSection } from './kafka/connect.ts';
 import { groupsSection } from './kafka/groups.ts';
 import { heapsSection } from './kafka/heaps.ts';
 import { manyPartitionsSection } from './kafka/many-partitions.ts';
-import { requestMetricsSection } from './kafka/request-metrics.ts';
-import { scalingSection } from './kafka/scaling.ts';
 import { shareGroupsSection } from './kafka/share-groups.ts';
 import { toolsSection } from './kafka/tools.ts';
 import { monitorSearchSection } from './monitor/monitor-search.ts';
-import type {
-  BenchResults,
-  Conditions,
-  EmbeddedFigures,
-  MonitorFigures,
-  SectionName,
-} from './results.ts';
+import type { BenchResults, Conditions, MonitorFigures, SectionName } from './results.ts';
 import { streamsOnDiskSection, streamsSection } from './streams/streams.ts';
 import { streamsLimitsSection } from './streams/streams-limits.ts';
 import { streamsRestoreSection } from './streams/streams-restore.ts';
 import { table } from './support/tables.ts';
-import { withRange } from './support/turns.ts';
 import { bridgeSection } from './tab/bridge.ts';
-import { clusterReturnSection } from './tab/cluster-return.ts';
 import { javaClientsSection } from './tab/java-clients.ts';
 import { javaProgramsSection } from './tab/java-programs.ts';
-import { lessonEntrySection } from './tab/lesson-entry.ts';
-import { staticHostSection } from './tab/static-host.ts';
 import { tabApacheSection } from './tab/tab-apache.ts';
 import {
   labStartSection,
-  liveFiguresSection,
   tabDiskSection,
   tabSection,
   tabStreamsSection,
@@ -104,21 +91,14 @@ const writers: Readonly<Record<SectionName, (results: BenchResults) => string[]>
   manyPartitions: ({ manyPartitions }) => written(manyPartitions, manyPartitionsSection),
   groups: ({ groups }) => written(groups, groupsSection),
   shareGroups: ({ shareGroups }) => written(shareGroups, shareGroupsSection),
-  scaling: ({ scaling }) => written(scaling, scalingSection),
-  requestMetrics: ({ requestMetrics }) => written(requestMetrics, requestMetricsSection),
   tools: ({ tools }) => written(tools, toolsSection),
   breadth: ({ breadth }) => written(breadth, breadthSection),
-  embedded: ({ embedded }) => written(embedded, embeddedSection),
   tab: tabSection,
-  staticHost: ({ staticHost }) => written(staticHost, staticHostSection),
   fidelity: ({ fidelity }) => written(fidelity, fidelitySection),
   bridge: ({ bridge }) => written(bridge, bridgeSection),
   labStart: ({ labStart }) => written(labStart, labStartSection),
-  liveFigures: ({ liveFigures }) => written(liveFigures, liveFiguresSection),
-  lessonEntry: ({ lessonEntry }) => written(lessonEntry, lessonEntrySection),
   firstVisit: ({ firstVisit }) => written(firstVisit, firstVisitSection),
   labReturn: ({ labReturn }) => written(labReturn, labReturnSection),
-  clusterReturn: ({ clusterReturn }) => written(clusterReturn, clusterReturnSection),
   tabApache: ({ tabApache }) => written(tabApache, tabApacheSection),
   tabDisk: ({ tabDisk = [] }) => tabDiskSection(tabDisk),
   streams: ({ streams }) => written(streams, streamsSection),
@@ -131,7 +111,6 @@ const writers: Readonly<Record<SectionName, (results: BenchResults) => string[]>
   connect: ({ connect }) => written(connect, connectSection),
   monitor: ({ monitor }) => written(monitor, monitorSection),
   monitorSearch: ({ monitorSearch }) => monitorSearchSection(monitorSearch),
-  monitorTab: ({ monitorTab }) => monitorTabSection(monitorTab),
 };
 export const sectionNames = Object.keys(writers) as readonly SectionName[];
 
@@ -162,17 +141,6 @@ function machineOf({ cores, memoryGib, node }: Conditions): string[] {
   return [`${cores} cores`, `${memoryGib} GiB`, `Node ${node}`];
 }
 
-function embeddedSection(figures: readonly EmbeddedFigures[]): string[] {
-  const rows = figures.map(({ brokers, loadMs, readyMs }) => [
-    String(brokers),
-    loadMs.toFixed(0),
-    readyMs.toFixed(0),
-  ]);
-  const head = ['brokers', 'module loaded, ms', 'Kafka ready, ms'];
-  const method = 'A new process imports the package and calls `startKafka`. The median of 7 runs.';
-  return ["## Kafka in a test's process", '', method, '', ...table(head, rows)];
-}
-
 function monitorSection(figures: MonitorFigures): string[] {
   const { topics, partitions, groups, points } = figures;
   const megabytes = (bytes: number) => (bytes / 2 ** 20).toFixed(0);
@@ -192,23 +160,5 @@ function monitorSection(figures: MonitorFigures): string[] {
     `${shown(topics)} topics, ${shown(partitions)} partitions, ${shown(groups)} groups, ${shown(points)} stored measurements. The cluster is one broker on the same machine. EFAK runs once, with SQLite. When it knows the whole cluster, five of its rounds are measured, and then 100 requests of each kind.`,
     '',
     ...table(['', 'EFAK'], rows),
-  ];
-}
-
-function monitorTabSection(
-  figures: BenchResults['monitorTab'] = { skipped: 'left out' },
-): string[] {
-  const heading = '## EFAK in a browser tab';
-  if ('skipped' in figures) return [heading, '', `Not measured: ${figures.skipped}.`, ''];
-  const { records, chartMs } = figures;
-  return [
-    heading,
-    '',
-    `The perf test of the course with ${records.toLocaleString('en')} records, at full speed, beside three brokers and EFAK in the same tab. EFAK samples once a second. It has already seen the topic; a newer one takes one more sample.`,
-    '',
-    ...table(
-      ['', 'tab'],
-      [['first record to the first change of the chart, ms', withRange(chartMs)]],
-    ),
   ];
 }

@@ -7,21 +7,15 @@ import type { ConnectFigures } from './kafka/connect.ts';
 import type { GroupFigures } from './kafka/groups.ts';
 import type { HeapFigures } from './kafka/heaps.ts';
 import type { ManyPartitionsFigures } from './kafka/many-partitions.ts';
-import type { RequestMetricsFigures } from './kafka/request-metrics.ts';
-import type { ScalingFigures } from './kafka/scaling.ts';
 import type { ShareGroupFigures } from './kafka/share-groups.ts';
 import type { ToolFigures } from './kafka/tools.ts';
-import type { MonitorTabFigures } from './monitor/monitor-tab.ts';
 import type { StreamsFigures } from './streams/streams.ts';
 import type { StreamsLimitsFigures } from './streams/streams-limits.ts';
 import type { StreamsRestoreFigures } from './streams/streams-restore.ts';
 import type { ProducerFigures } from './support/perf-tools.ts';
 import type { BridgeFigures } from './tab/bridge.ts';
-import type { ClusterReturn } from './tab/cluster-return.ts';
 import type { JavaClientFigures } from './tab/java-clients.ts';
 import type { JavaProgramFigures } from './tab/java-programs.ts';
-import type { LessonEntryFigures } from './tab/lesson-entry.ts';
-import type { StaticHostFigures } from './tab/static-host.ts';
 import type { TabApacheFigures } from './tab/tab-apache.ts';
 import type { FirstVisit, LabReturn } from './tab/visits.ts';
 
@@ -53,18 +47,12 @@ export interface BenchSections {
   readonly manyPartitions: ManyPartitionsFigures;
   readonly tools: ToolFigures;
   readonly breadth: BreadthFigures | { readonly skipped: string };
-  readonly scaling: ScalingFigures;
-  readonly requestMetrics: RequestMetricsFigures;
-  readonly staticHost: StaticHostFigures | { readonly skipped: string };
   readonly tab: TabFigures | { readonly skipped: string };
   readonly fidelity: FidelityFigures;
   readonly bridge: BridgeFigures;
   readonly labStart: LabStartFigures;
-  readonly liveFigures: LiveFigureTimes;
-  readonly lessonEntry: LessonEntryFigures;
-  readonly firstVisit: readonly FirstVisit[];
+  readonly firstVisit: FirstVisit;
   readonly labReturn: readonly LabReturn[];
-  readonly clusterReturn: readonly ClusterReturn[];
   readonly tabApache: TabApacheFigures | { readonly skipped: string };
   readonly tabDisk: readonly RepeatedRuns[];
   readonly streams: StreamsFigures;
@@ -77,20 +65,8 @@ export interface BenchSections {
   readonly connect: ConnectFigures;
   readonly groups: GroupFigures | { readonly skipped: string };
   readonly shareGroups: ShareGroupFigures | { readonly skipped: string };
-  readonly embedded: readonly EmbeddedFigures[];
   readonly monitor: MonitorFigures;
   readonly monitorSearch: MonitorSearchFigures | { readonly skipped: string };
-  readonly monitorTab: MonitorTabFigures | { readonly skipped: string };
-}
-
-/** Each list has one value for each of the five figures. */
-export interface LiveFigureTimes {
-  readonly movementMs: readonly number[];
-  readonly engineMs: readonly number[];
-  readonly dragMs: readonly number[];
-  readonly actionMs: readonly number[];
-  /** *Start lab* to a prompt, measured in turns with them. */
-  readonly promptMs: readonly number[];
 }
 
 export interface LabStartFigures {
@@ -165,14 +141,6 @@ export interface MonitorSearchFigures {
   /** The time of each run. */
   readonly seconds: Readonly<Record<'efak' | 'kcat' | 'tunedKcat', readonly number[]>>;
   readonly peakBytes: number;
-}
-
-/** `startKafka` of the package, in a new process. */
-export interface EmbeddedFigures {
-  readonly brokers: number;
-  /** The time to load the module. */
-  readonly loadMs: number;
-  readonly readyMs: number;
 }
 
 export interface TabFigures {

@@ -18,17 +18,13 @@ import { measureBrokerCpu } from './kafka/broker-cpu.ts';
 import { measureBrokers } from './kafka/brokers.ts';
 import { measureClusters } from './kafka/cluster.ts';
 import { measureConnect } from './kafka/connect.ts';
-import { measureEmbedded } from './kafka/embedded.ts';
 import { measureGroups } from './kafka/groups.ts';
 import { measureHeaps } from './kafka/heaps.ts';
 import { measureManyPartitions } from './kafka/many-partitions.ts';
-import { measureRequestMetrics } from './kafka/request-metrics.ts';
-import { measureScaling } from './kafka/scaling.ts';
 import { measureShareGroups } from './kafka/share-groups.ts';
 import { measureTools } from './kafka/tools.ts';
 import { measureMonitor } from './monitor/monitor.ts';
 import { measureMonitorSearch } from './monitor/monitor-search.ts';
-import { measureMonitorTab } from './monitor/monitor-tab.ts';
 import { sectionNames, toMarkdown, toPages } from './report.ts';
 import type { BenchResults, BenchSections, Conditions, SectionName } from './results.ts';
 import { measureStreams, measureStreamsOnDisk } from './streams/streams.ts';
@@ -37,18 +33,14 @@ import { measureStreamsRestore } from './streams/streams-restore.ts';
 import { javaTool, ourTool } from './support/perf-tools.ts';
 import { untilQuiet } from './support/quiet-machine.ts';
 import { measureBridge } from './tab/bridge.ts';
-import { measureClusterReturns } from './tab/cluster-return.ts';
 import { measureJavaClients } from './tab/java-clients.ts';
 import { measureJavaPrograms } from './tab/java-programs.ts';
 import { measureLabStart } from './tab/lab-start.ts';
-import { measureLessonEntry } from './tab/lesson-entry.ts';
-import { measureLiveFigures } from './tab/live-figures.ts';
-import { measureStaticHost } from './tab/static-host.ts';
 import { measureTab } from './tab/tab.ts';
 import { measureTabApache } from './tab/tab-apache.ts';
 import { measureTabDisk } from './tab/tab-disk.ts';
 import { measureTabStreams } from './tab/tab-streams.ts';
-import { measureFirstVisits, measureLabReturns } from './tab/visits.ts';
+import { measureFirstVisit, measureLabReturns } from './tab/visits.ts';
 
 exitOnSignals();
 const isQuick = process.argv.includes('quick');
@@ -88,10 +80,7 @@ const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Na
       // A stored section has all its rows.
       titles: new RegExp((isQuick && process.env['ROWS']) || ''),
     }),
-  scaling: () => measureScaling(tool, records / 5),
-  requestMetrics: () => measureRequestMetrics(tool, records / 2, plan),
   tab: () => measureTab(records),
-  staticHost: () => measureStaticHost(records / 2, plan.rounds),
   fidelity: () =>
     measureFidelity(
       kafka,
@@ -99,11 +88,8 @@ const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Na
     ),
   bridge: () => measureBridge(tool, records / 2, isQuick ? 1 : 2),
   labStart: measureLabStart,
-  liveFigures: measureLiveFigures,
-  lessonEntry: measureLessonEntry,
-  firstVisit: measureFirstVisits,
+  firstVisit: measureFirstVisit,
   labReturn: () => measureLabReturns(records),
-  clusterReturn: () => measureClusterReturns(isQuick ? 1 : 3),
   tabApache: () => measureTabApache(kafka, records),
   tabDisk: () => measureTabDisk(records),
   streams: () => measureStreams(javaEngines(), plan),
@@ -117,10 +103,8 @@ const measures: { readonly [Name in SectionName]: () => Promise<BenchSections[Na
   groups: () => measureGroups(launchers, isQuick ? 20 : 100, plan),
   shareGroups: () =>
     measureShareGroups(newest, records / 2, isQuick ? plan : { rounds: 3, seconds: 8 }),
-  embedded: measureEmbedded,
   monitor: () => measureMonitor(isQuick ? 100 : 1_000),
   monitorSearch: () => measureMonitorSearch(records),
-  monitorTab: () => measureMonitorTab(records / 5),
 };
 
 let results: BenchResults = { records, measured: {} };

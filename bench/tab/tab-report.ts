@@ -1,11 +1,5 @@
 // The report's sections on labs in a browser.
-import type {
-  BenchResults,
-  LabGrowth,
-  LabStartFigures,
-  LiveFigureTimes,
-  RepeatedRuns,
-} from '../results.ts';
+import type { BenchResults, LabGrowth, LabStartFigures, RepeatedRuns } from '../results.ts';
 import { medianOf, table } from '../support/tables.ts';
 import { formatRatio, withRange } from '../support/turns.ts';
 
@@ -115,25 +109,6 @@ export function tabStreamsSection(
     'The WordCount of the lessons has no state store cache. It is edited and run with the network off. For the first counts, ten words arrive each second, and the time ends when the terminal of a consumer shows the count. The programs in the *Stop* rows ignore Ctrl-C.',
     '',
     ...table(['', 'tab'], rows),
-  ];
-}
-
-export function liveFiguresSection(times: LiveFigureTimes): string[] {
-  return [
-    '## Live figures',
-    '',
-    'Chromium opens each of the five figures from localhost in a new profile, and clicks *Play* without hovering. A story’s first seconds come with the page, and play while the engine loads. A new action or setting repeats the run from its start.',
-    '',
-    ...table(
-      ['', 'tab'],
-      [
-        ['*Play* to the first movement, ms', withRange(times.movementMs)],
-        ['*Play* to the engine’s first moments, ms', withRange(times.engineMs)],
-        ['slowest redraw while dragging back, ms', withRange(times.dragMs)],
-        ['a change at the story’s end to its picture, ms', withRange(times.actionMs)],
-        ['for comparison, *Start lab* to a prompt, ms', withRange(times.promptMs)],
-      ],
-    ),
   ];
 }
 

@@ -1,12 +1,9 @@
-// A first visit on a slow link, and the return to a large lab. EARLIER_SITE names the `dist` of a release to compare.
+// A first visit on a slow link, and the return to a large lab.
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
-import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { untilLabIsSaved } from '../../src/lab/testing/saved-lab.ts';
-import { readBuiltSite } from '../../src/package/server/built-site.ts';
 import { createSiteServer } from '../../src/package/server/site-server.ts';
 import { launchChromiumProfile } from '../../src/testing/browser/chromium.ts';
 import { skipPrefetch } from '../../src/testing/browser/skip-prefetch.ts';
@@ -24,7 +21,6 @@ interface Download {
 }
 
 export interface FirstVisit {
-  readonly site: string;
   readonly startPage: Download;
   readonly firstBroker: Download;
 }
@@ -47,23 +43,19 @@ until grep -q 'Kafka Server started' $KAFKA_HOME/logs/* 2>/dev/null; do sleep 0.
 const lookingMs = 8_000;
 const reloads = 3;
 
-export async function measureFirstVisits(): Promise<readonly FirstVisit[]> {
-  const earlier = process.env['EARLIER_SITE'];
-  const visits: FirstVisit[] = [];
-  for (const folder of [undefined, ...(earlier ? [earlier] : [])]) {
-    const site = readBuiltSite(folder);
-    const server = await listen(createSiteServer({ site }));
-    visits.push({
-      site: JSON.parse(readFileSync(join(site.folder, '../package.json'), 'utf8')).version,
+export async function measureFirstVisit(): Promise<FirstVisit> {
+  const server = await listen(createSiteServer());
+  try {
+    return {
       startPage: await download(slowLinkTo(server), '/en/', () => pause(lookingMs)),
       firstBroker: await download(slowLinkTo(server), lesson, async (page) => {
         await page.getByRole('button', { name: 'Start lab' }).first().click();
         await exec(page, startBroker);
       }),
-    });
+    };
+  } finally {
     server.close();
   }
-  return visits;
 }
 
 function download(
@@ -126,10 +118,7 @@ async function reload(page: Page): Promise<Returns> {
   return times;
 }
 
-export async function inNewProfile<T>(
-  server: Server,
-  measure: (page: Page) => Promise<T>,
-): Promise<T> {
+async function inNewProfile<T>(server: Server, measure: (page: Page) => Promise<T>): Promise<T> {
   await listen(server);
   const context = await launchChromiumProfile('', { viewport: { width: 1366, height: 650 } });
   try {
@@ -145,21 +134,20 @@ async function listen(server: Server): Promise<Server> {
   return server;
 }
 
-export function firstVisitSection(visits: readonly FirstVisit[]): string[] {
+export function firstVisitSection({ startPage, firstBroker }: FirstVisit): string[] {
   const kilobytes = ({ bytes }: Download) => (bytes / 1e3).toFixed(0);
-  const rows = visits.map(({ site, startPage, firstBroker }) => [
-    site,
-    kilobytes(startPage),
-    String(firstBroker.requests),
-    kilobytes(firstBroker),
-    (firstBroker.ms / 1e3).toFixed(1),
-  ]);
+  const rows = [
+    ['start page, kB', kilobytes(startPage)],
+    ['to the broker, requests', String(firstBroker.requests)],
+    ['… kB', kilobytes(firstBroker)],
+    ['… s', (firstBroker.ms / 1e3).toFixed(1)],
+  ];
   return [
     '## A first visit',
     '',
     `A new profile at 1.6 Mbit/s and 150 ms looks at the start page for ${lookingMs / 1e3} s. Another opens the first lesson, clicks *Start lab* at once, and starts a broker.`,
     '',
-    ...table(['', 'start page, kB', 'to the broker, requests', 'kB', 's'], rows),
+    ...table(['', 'tab'], rows),
   ];
 }
 
