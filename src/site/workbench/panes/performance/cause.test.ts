@@ -20,6 +20,10 @@ test('an experiment on a setting replaces the advice on it', () => {
   );
 });
 
+test('the computer as the limit is not explained by the share of one of its processes', () => {
+  expect(causeOf(runWith({ limit: 'computer' }))).toMatch(/^Limited by your computer: [^%]*cores/);
+});
+
 test('on a quiet computer, a task warns of nothing', () => {
   expect(warningOf(runWith(threads))).toBe('');
 });

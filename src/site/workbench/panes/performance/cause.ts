@@ -96,12 +96,8 @@ function reasonOf({ limit, shares, wait, loads = [] }: Diagnosis, client: string
     });
     return [name, isCopied ? say(text.replicationShare, full.replicationShare) : ''];
   }
-  if (limit === 'computer' && loads.length > 0) return [text.computer, text.linksNotFilled];
   if (limit === 'computer')
-    return [
-      text.computer,
-      fill(text.computerWhy, { first: sayShare('clientCpu'), second: sayShare('brokerCpu') }),
-    ];
+    return [text.computer, loads.length > 0 ? text.linksNotFilled : say(text.computerWhy)];
   const [first, second] = rank(shares).map(([name]) => sayShare(name));
   if (limit === undefined || limit === 'hardware' || limit === 'setting' || limit === 'rate')
     return ['', fill(text.mixed, { first, second })];
