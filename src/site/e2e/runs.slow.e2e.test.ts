@@ -46,6 +46,24 @@ test('a perf test that the tool refuses gets a row', async () => {
     .toEqual([expect.stringMatching(/did not start.*ConfigException/)]);
 });
 
+test('a typed perf test offers its pane, unless that is open', async () => {
+  const { page } = await open('playground/');
+  await page.evaluate('lab.start()');
+  const measure = () =>
+    page.evaluate(
+      (command) => lab.runInTerminal({ machine: 'worker1', terminal: 1, command, ifBusy: 'wait' }),
+      'kafka-producer-perf-test.sh --topic t --num-records 9 --record-size 9 --throughput -1 --producer-props bootstrap.servers=worker1:9092',
+    );
+  const offer = page.getByRole('button', { name: 'Show its results' });
+  const rows = page.locator('.perf-runs tbody tr');
+  await measure();
+  await offer.click();
+  await expect.poll(() => rows.count()).toBe(1);
+  await measure();
+  await expect.poll(() => rows.count()).toBe(2);
+  expect(await offer.count()).toBe(0);
+});
+
 test('a progress file carries Java and unsaved text, and Java shows before the modules load', async () => {
   const lesson = '00-start/02-producer/';
   const school = await open(`${lesson}?code=java`);

@@ -11,6 +11,8 @@ export const workbenchEn = {
   framesUse: 'requests, field by field',
   timelineUse: 'replay writes and elections',
   performanceUse: 'charts of your perf tests',
+  testEnded: 'The perf test has ended.',
+  showCharts: 'Show its results',
   topologyUse: 'inside a Streams program',
   previewUse: 'web pages, such as EFAK',
   drawingKind: 'Drawing',

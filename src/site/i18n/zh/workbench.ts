@@ -11,6 +11,8 @@ export const zh: WorkbenchTexts = {
   framesUse: '逐字段查看请求和响应',
   timelineUse: '回放写入、再均衡和选举',
   performanceUse: '性能测试的图表和对比',
+  testEnded: '压测已结束。',
+  showCharts: '查看结果',
   topologyUse: 'Streams 程序的处理流程',
   previewUse: '机器上的网页，例如 EFAK',
   drawingKind: '实时图',

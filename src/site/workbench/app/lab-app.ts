@@ -2,6 +2,7 @@ import type { LessonLab } from '../../../course/lesson-lab/lesson-lab.ts';
 import type { PageVisit } from '../../../course/model/actions/action.ts';
 import type { Advice, FailedCheck } from '../../../course/model/advice.ts';
 import type { ExecResult, LabReader } from '../../../course/model/check.ts';
+import { isFailed } from '../../../course/model/program-run.ts';
 import type { LessonProgress, SavedFiles } from '../../../course/model/progress.ts';
 import type { Sandbox } from '../../../lab/runtime/provider.ts';
 import { fill } from '../../../ui/translate.ts';
@@ -352,7 +353,18 @@ class LabApp implements RunningLab, StepsLab {
     });
     sandbox.onPerfEnded((run) => {
       if (recorder || run.terminal) withRecorder((loaded) => loaded.onEnded(run), false);
+      if (run.writer === 'learner' && run.terminal && !isFailed(run)) this.#offerCharts();
     });
+  }
+
+  #offerCharts(): void {
+    if (this.panes.workbench.pane('performance')) return;
+    const { testEnded, showCharts } = textsIn(workbenchTexts, this.context.lesson.lang);
+    const run = (): void => {
+      this.notes.clearResult();
+      this.panes.add('performance').catch((error: unknown) => this.notes.showFailure(error));
+    };
+    this.notes.showResult({ text: testEnded, actions: [{ label: showCharts, run }] });
   }
 
   async #remindToSave(command: string): Promise<void> {
