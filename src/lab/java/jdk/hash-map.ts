@@ -126,7 +126,7 @@ export class HashMap<K, V> extends AbstractMap<K, V> {
     const bucket = this.bucketOf(entry);
     const tree = this.#trees?.get(bucket);
     if (tree) {
-      const parent = tree.insert(entry, searchFor(entry));
+      const parent = tree.insert(entry, searchFor(entry)).last;
       bucket.splice(bucket.indexOf(parent ?? entry) + 1, 0, entry);
       moveRootToFront(bucket, tree);
     } else if ((isComputed ? bucket.unshift(entry) + 1 : bucket.push(entry)) > longestBucket) {

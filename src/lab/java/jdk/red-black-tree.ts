@@ -59,19 +59,24 @@ export class RedBlackTree<T> {
     return found ? found.item : best;
   }
 
-  /** Returns the item below which the new one was put, before any rotation. */
-  insert(item: T, search: Search<T>): T | undefined {
+  /**
+   * Adds the item, unless the search finds one. Returns the last item that it has compared: the found one, or the one
+   * below which the new one was put, before any rotation.
+   */
+  insert(item: T, search: Search<T>): { readonly last: T | undefined; readonly isFound: boolean } {
     let parent: TreeNode<T> | undefined;
     let side: Side = left;
     for (let node = this.root; node; node = node.child(side)) {
+      const order = search(node.item);
+      if (order === 0) return { last: node.item, isFound: true };
       parent = node;
-      side = search(node.item) <= 0 ? left : right;
+      side = order < 0 ? left : right;
     }
     const added = new TreeNode(item, parent);
     if (parent) parent.setChild(side, added);
     else this.root = added;
     this.#balanceAdded(added);
-    return parent?.item;
+    return { last: parent?.item, isFound: false };
   }
 
   delete(given: TreeNode<T>): void {

@@ -111,15 +111,23 @@ export class TreeMap<K, V> extends AbstractMap<K, V> {
     return this.tailMap(from, hasFrom).headMap(to, hasTo);
   }
 
-  protected link(key: K, value: V): void {
+  /** Walks the tree once, as Java does. */
+  override put(key: K, value: V): V {
     const { tree, order, size } = this.#shared;
+    if (order === compare) notNull(key);
     if (!this.#isInRange(key)) throw new IllegalArgumentException('key out of range');
     // Java checks in this way that the first key has an order.
     if (size === 0) order(key, key);
     const added = new Entry(key, value);
-    tree.insert(added, (entry) => order(key, entry.key));
+    const { last, isFound } = tree.insert(added, (entry) => order(key, entry.key));
+    if (last && isFound) return last.setValue(value);
     this.#shared.changes += 1;
     checkGrowth(tree, ++this.#shared.size, added);
+    return none;
+  }
+
+  protected link(key: K, value: V): void {
+    this.put(key, value);
   }
 
   #view(range: Range<K>): TreeMap<K, V> {
