@@ -1,5 +1,5 @@
 // Solves a step with one mistake in its program, and reads what Check says.
-import { describe, test } from 'vitest';
+import { describe, test, vi } from 'vitest';
 import { packageRoot } from '../../server/package-root.ts';
 import { findLessons } from '../course/find-lessons.ts';
 import { createHeadlessLab } from './headless-lab.ts';
@@ -24,8 +24,9 @@ async function causeAfter(place, code, change, { signal, onTestFinished }) {
   // After a mistake, a later command may fail, or wait for ever.
   const patience = AbortSignal.any([signal, AbortSignal.timeout(25_000)]);
   await lab.perform(stepId, actions, patience).catch(() => undefined);
-  const result = await lab.check(stepId);
-  return (await lab.advise(stepId, result)).cause;
+  // Check names no cause while a program is still starting, or a broker is slow. The first one that it names must be right.
+  const cause = async () => (await lab.advise(stepId, await lab.check(stepId))).cause;
+  return await vi.waitUntil(cause, { timeout: 120_000 });
 }
 
 const replacing = (from, to) => (solution, at) =>

@@ -15,11 +15,13 @@ test('one process serves the panes and the checks, and a slow read delays none o
   const views = remoteViews(sandbox, new AbortController().signal);
   const kafka = views.kafka('worker1:9092', 'worker1');
 
-  // No broker listens there, so this read lasts until its timeout.
-  const slow = views
-    .kafka('worker1:1', 'worker1')
-    .topics()
-    .catch(({ verdict }) => verdict);
+  // No broker listens there, so such a read lasts until its timeout.
+  const readSlowly = () =>
+    views
+      .kafka('worker1:1', 'worker1')
+      .topics()
+      .catch(({ verdict }) => verdict);
+  const slow = readSlowly();
   const seen = { topic: [], table: [], cluster: [] };
   const topic = control.watchTopic('t', (report) => seen.topic.push(report));
   control.watchDrawing('table', 't', (reading) => seen.table.push(reading));
@@ -43,8 +45,9 @@ test('one process serves the panes and the checks, and a slow read delays none o
   await expect.poll(() => seen.table.length).toBeGreaterThan(before);
   expect(JSON.stringify(seen.topic)).not.toContain('pear');
 
-  // The next check starts a new process.
+  // A read fails with its process, and the next check starts a new one.
+  const lost = readSlowly();
   await sandbox.kill('observer', process.pid, 'SIGKILL');
-  expect(await slow).toMatchObject({ outcome: 'fail' });
+  expect(await lost).toMatchObject({ outcome: 'fail' });
   await expect.poll(() => kafka.topics().catch(() => [])).toMatchObject([{ name: 't' }]);
 });
