@@ -74,7 +74,7 @@ export const en = {
   listSeparator: ', ',
   replicationShare: '{share} of that traffic is replication.',
   computer: 'Limited by your computer:',
-  computerWhy: 'the {client} and the brokers share its cores, and wait for each other’s work.',
+  sharedCores: 'the {client} and the brokers share its cores, and wait for each other’s work.',
   linksNotFilled:
     'it could not fill the links or disks. Close other programs, or lower their rates with lab limit.',
   computerTag: 'busy computer',

@@ -62,7 +62,7 @@ export const zh: typeof en = {
   listSeparator: '、',
   replicationShare: '其中 {share} 是副本同步的流量。',
   computer: '瓶颈是你的电脑：',
-  computerWhy: '{client}和 broker 共用它的 CPU，互相等待。',
+  sharedCores: '{client}和 broker 共用它的 CPU，互相等待。',
   linksNotFilled: '它没能跑满链路或磁盘。请关闭其他程序，或者用 lab limit 调低它们的速率。',
   computerTag: '受限于电脑',
   ownComputer: '这是你这台电脑的上限。',

@@ -97,7 +97,7 @@ function reasonOf({ limit, shares, wait, loads = [] }: Diagnosis, client: string
     return [name, isCopied ? say(text.replicationShare, full.replicationShare) : ''];
   }
   if (limit === 'computer')
-    return [text.computer, loads.length > 0 ? text.linksNotFilled : say(text.computerWhy)];
+    return [text.computer, loads.length > 0 ? text.linksNotFilled : say(text.sharedCores)];
   const [first, second] = rank(shares).map(([name]) => sayShare(name));
   if (limit === undefined || limit === 'hardware' || limit === 'setting' || limit === 'rate')
     return ['', fill(text.mixed, { first, second })];
