@@ -60,8 +60,7 @@ export async function* finishAfterUpgrade(
 async function switchToJava(page: Page, done: readonly string[]): Promise<void> {
   const java = page.locator('button[value="java"]:visible').first();
   if ((await java.count()) === 0) return;
-  await java.click();
-  await page.waitForURL(/code=java/);
+  await Promise.all([page.waitForEvent('load'), java.click()]);
   await reload(page);
   const { steps } = (await readLessonData(page)).lab;
   for (const { id, solution } of steps.filter((step) => done.includes(step.id)))

@@ -11,9 +11,8 @@ async function running(lang: string, query: string) {
   const { page, context } = await site.open(address, { viewport: { width: 1366, height: 650 } });
   onTestFinished(() => context.close());
   await page.evaluate("lab.catchUp('run')");
-  const { edit } = await openDryRun(page);
-  await page.locator('.program-switch:visible').click();
-  await page.locator('[data-running=true]').waitFor();
+  const { edit, start } = await openDryRun(page);
+  await start();
   const status = page.locator('.program-status:visible');
   return {
     page,

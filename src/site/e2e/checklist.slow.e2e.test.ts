@@ -270,8 +270,8 @@ test('after a switch to Java, a failed check names the edit that stayed in TypeS
   const { page, card, press } = await openAt('/zh/00-start/02-producer/', 'more');
   for (const id of ['send', 'key', 'headers'])
     await page.evaluate(`lab.solve('${id}').then(() => lab.check('${id}'))`);
-  await page.locator('button[value="java"]:visible').first().click();
-  await page.waitForURL(/code=java/);
+  const java = page.locator('button[value="java"]:visible').first();
+  await Promise.all([page.waitForEvent('load'), java.click()]);
   await page.evaluate('lab.start()');
   await page.getByText('你的修改仍留在 TypeScript 文件里').waitFor();
   await exec(page, `${topics} --alter --topic orders --partitions 4 && java ~/shop/Orders.java`);

@@ -87,8 +87,7 @@ test('run a perf test, and vary a setting', async () => {
 
 test('edit WordCount in Java while it runs', async () => {
   const { page, errors } = await open('/en/04-streams/02-wordcount-dsl/');
-  await click(page, 'Switch to Java');
-  await page.waitForURL(/code=java/);
+  await Promise.all([page.waitForEvent('load'), click(page, 'Switch to Java')]);
   await runStep(page, 'topics');
   await runStep(page, 'run');
   const screen = (terminal) => page.evaluate((id) => lab.screen(id), terminal);

@@ -16,9 +16,8 @@ async function open(path) {
 test('TypeScript that throws before start() leaves the old program running', async () => {
   const { page, exec } = await open('04-streams/02-wordcount-dsl/#run');
   await page.evaluate("lab.catchUp('run')");
-  const { edit } = await openDryRun(page);
-  await page.locator('.program-switch:visible').click();
-  await page.locator('[data-running=true]').waitFor();
+  const { edit, start } = await openDryRun(page);
+  await start();
   await edit('.count()', '.cuont()');
   await page.keyboard.press('Control+s');
   await page.getByText('The old program keeps running').waitFor();

@@ -8,9 +8,14 @@ export interface DryRunPage {
   notes(): Promise<readonly string[]>;
   /** Selects a part of the program, and types over it. */
   edit(from: string, to: string): Promise<void>;
+  /** Presses *Run*, and waits for the program's consumer group. Until then, it could still read a later save. */
+  start(): Promise<void>;
   /** Types a record's value. */
   type(number: number, value: string): Promise<void>;
 }
+
+const untilGroupExists =
+  'until kafka-consumer-groups.sh --bootstrap-server worker1:9092 --list | grep -q .; do sleep 0.2; done';
 
 /** Shows the editor and the dry run in a running lab. */
 export async function openDryRun(page: Page): Promise<DryRunPage> {
@@ -34,6 +39,10 @@ export async function openDryRun(page: Page): Promise<DryRunPage> {
     async edit(from, to) {
       await page.evaluate(select(from));
       await page.keyboard.insertText(to);
+    },
+    async start() {
+      await page.locator('.program-switch:visible').click();
+      await page.evaluate(`lab.exec(${JSON.stringify(untilGroupExists)})`);
     },
     type: (number, value) =>
       page
