@@ -45,7 +45,8 @@ const editing = (from, to) => (solution) =>
     'edit' in each ? { edit: each.edit, changes: [{ replace: from, with: to }] } : each,
   );
 
-describe.concurrent('the cause', () => {
+// Six labs share the cores with the other files.
+describe.concurrent('the cause', { timeout: 360_000 }, () => {
   test.for([
     [
       '04-streams/04-wordcount-processor#types',
